@@ -7,8 +7,8 @@
 namespace pravo::settings {
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block) {
-  static constexpr load::ArgumentRow kArguments[] = {
-      {"incremental"}, {"max_age"}, {"parallelism"}, {"allow_destroy"}, {"strict"}};
+  static constexpr load::ArgumentRow kArguments[] = {{"incremental"},   {"max_age"}, {"parallelism"},
+                                                     {"allow_destroy"}, {"strict"},  {"ephemeral_max_age"}};
   static constexpr load::BodySchema kBody{"a `plan` block", kArguments};
   BlockReader reader(context, block, kBody, "`plan` settings");
   const std::optional<std::string> parallelism = reader.text("parallelism");
@@ -16,8 +16,12 @@ PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& b
     reader.refuse(reader.range("parallelism"), "`parallelism` must be \"auto\"; pass a number with `-parallelism`");
   std::vector<std::string> allowed;
   for (auto& [address, range] : reader.texts("allow_destroy")) allowed.push_back(std::move(address));
-  return {reader.flag("incremental", false), reader.duration("max_age").value_or(PlanSettings().max_age),
-          parallelism == "auto", std::move(allowed), reader.flag("strict", false)};
+  return {reader.flag("incremental", false),
+          reader.duration("max_age").value_or(PlanSettings().max_age),
+          parallelism == "auto",
+          std::move(allowed),
+          reader.flag("strict", false),
+          reader.duration("ephemeral_max_age")};
 }
 
 PlanSettings read_plan_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags) {

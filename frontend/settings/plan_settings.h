@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,7 @@ struct PlanSettings {
   bool widens_reads = false;
   std::vector<std::string> allowed_destroys{};
   bool strict = false;
+  std::optional<std::chrono::milliseconds> ephemeral_max_age{};
 };
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block);

@@ -35,7 +35,9 @@ bool ActionWalk::report(const Task& task, const Call& call, const provider::Mess
   const ResourceInfo& info = body.resources[task.item];
   const Value secrets = with_private_marks(call.schema->block, call.config);
   return reporter.report(messages, body, body.operand(info.inst, 0), info.range, address(task).to_string(),
-                         {&secrets, 1}, as_warnings, what);
+                         {&secrets, 1}, as_warnings, what, [&] {
+                           return steps.provider_notes({context.order->config_of(node(task)), false}, {});
+                         });
 }
 
 void ActionWalk::report_missed(const ActionInvocation& planned) const {

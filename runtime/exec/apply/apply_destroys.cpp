@@ -142,10 +142,11 @@ void ApplyWalk::invoke_destroy_actions(Destroy& destroy, TriggerEvent event, con
 
 void ApplyWalk::destroyed(Destroy& destroy, const ApplyOutput& output) {
   const InstanceChange& change = *destroy.change;
+  const auto notes = [&] { return provider_notes(destroy.node->provider, destroy.task); };
   // Without a call, the journal could not be written, and says why.
   const bool good = output.called &&
                     !reporter_.report(output.messages, context_.program.body(ModuleId(0)), InstId(), {},
-                                      change.address.to_string(), {&change.before, 1}) &&
+                                      change.address.to_string(), {&change.before, 1}, false, {}, notes) &&
                     !output.failed;
   reporter_.ended(change.address, destroy.deposed, Observer::Operation::Delete, id_of(change.before), *destroy.since,
                   good);
@@ -159,6 +160,7 @@ void ApplyWalk::destroyed(Destroy& destroy, const ApplyOutput& output) {
 
 void ApplyWalk::finish_destroy(Destroy& destroy, bool good) {
   const InstanceChange& change = *destroy.change;
+  ephemerals_.end_provider_uses(destroy.task);
   for (const DestroyAction& action : destroy.actions) providers_.release(action.use);
   if (!good) {
     destroy.cancelled = true;

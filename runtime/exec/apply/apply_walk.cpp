@@ -217,6 +217,7 @@ void ApplyWalk::give_up(TaskId id) {
 // What goes after an object has been made or changed may go, or stays where that failed.
 void ApplyWalk::conclude_change(Planned& planned, bool good) {
   if (std::exchange(planned.concluded, true) || planned.change->action == Action::NoOp) return;
+  ephemerals_.end_provider_uses(planned.task);
   if (planned.change->action != Action::Read) ++concluded_changes_;
   if (actions_) actions_->concluded(planned.change->address, good);
   for (ExecutionGraph::DestroyId follower : planned.node->followers) {

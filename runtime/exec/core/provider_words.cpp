@@ -68,7 +68,9 @@ bool report_messages(const Asked& asked, const provider::Messages& messages,
     const std::string prefix = text.substr(0, text.size() - summary.size());
     if (message.severity == Severity::Error && !as_warnings) {
       errors = true;
-      diags.emit(range, diag::ProviderError, text, detail).address(asked.address).cause(message.cause).subject(prefix);
+      auto error = diags.emit(range, diag::ProviderError, text, detail);
+      error.address(asked.address).cause(message.cause).subject(prefix);
+      for (const DiagnosticNote& note : asked.error_notes) error.note(note.range, note.message);
     } else {
       diags.emit(range, diag::ProviderWarning, text, detail).address(asked.address).subject(prefix);
       errors |= message.severity == Severity::Error;

@@ -25,6 +25,7 @@ struct Asked {
   SourceRange fallback;
   const std::string& address;
   std::string_view what{};  // what it was asked to do, in front of errors; may be empty
+  std::vector<DiagnosticNote> error_notes{};
 };
 
 // Reports a provider's messages without secrets. True: errors among them.

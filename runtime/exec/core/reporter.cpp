@@ -54,12 +54,18 @@ void Reporter::add_provider_secrets(const std::string& provider, const SchemaBlo
 
 bool Reporter::report(const provider::Messages& messages, const ModuleBody& body, InstId config, SourceRange fallback,
                       const std::string& address, std::span<const Value> secrets, bool as_warnings,
-                      std::string_view what) {
+                      std::string_view what, llvm::function_ref<std::vector<DiagnosticNote>()> error_notes) {
   if (messages.empty()) return false;
   std::vector<Str> hidden = secret_texts(secrets);
   hidden.insert(hidden.end(), provider_secrets_.begin(), provider_secrets_.end());
   const SecretFilter filter(hidden);
-  const Asked asked{context_.program, body, config, fallback, address, what};
+  const Asked asked{context_.program,
+                    body,
+                    config,
+                    fallback,
+                    address,
+                    what,
+                    error_notes ? error_notes() : std::vector<DiagnosticNote>()};
   provider::Messages shown = messages;
   const bool has_marks = std::ranges::any_of(secrets, [](const Value& one) { return any(one.deep_marks()); });
   for (provider::Message& message : shown) {

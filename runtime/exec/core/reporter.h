@@ -31,7 +31,7 @@ class Reporter {
   // whether there were errors. The first of `secrets` is what the call was about; its unmarked texts stay readable.
   bool report(const provider::Messages& messages, const ModuleBody& body, InstId config, SourceRange fallback,
               const std::string& address, std::span<const Value> secrets, bool as_warnings = false,
-              std::string_view what = {});
+              std::string_view what = {}, llvm::function_ref<std::vector<DiagnosticNote>()> error_notes = nullptr);
   // Redacts other text of a provider like its messages.
   void redact(std::string& text, const Value& secrets);
   // The provisioner that runs next for an object. The words of its configuration stay readable in its output.

@@ -64,7 +64,8 @@ struct RunContext {
   std::optional<std::vector<RecordedTag>> tags;  // what an apply leaves in State::tags
   bool tags_are_new = false;                     // the stored state has others
   unsigned parallelism = 10;
-  bool widens_reads = false;           // the reads of a plan may exceed that
+  bool widens_reads = false;  // the reads of a plan may exceed that
+  std::optional<std::chrono::milliseconds> ephemeral_max_age;
   SourceCompiler* compiler = nullptr;  // null: what needs it is refused
   MarkOracle* oracle = nullptr;        // debug builds: what the mark analysis predicts
   Observer* observer = nullptr;        // may be null

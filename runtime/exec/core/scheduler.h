@@ -44,6 +44,8 @@ class Scheduler {
   // A task is ready unless it is held: then release() must be called once for each hold.
   TaskId add_task(uint32_t rank, uint32_t holds = 0);
   void release(TaskId task);
+  // Makes a task ready that is done.
+  void run_again(TaskId task) { make_ready(task); }
   // A task that is held takes the rank and the place in line of one that has run, and will wait for it.
   void share_turn(TaskId task, TaskId with);
 

@@ -2,6 +2,7 @@
 #include "runtime/exec/ephemeral/ephemerals.h"
 
 #include <algorithm>
+#include <cstring>
 
 #include <fmt/format.h>
 
@@ -239,6 +240,10 @@ bool Ephemerals::await(TaskId task) {
 void Ephemerals::run(TaskId id) {
   const uint32_t index = of_task_.at(id);
   Instance& e = instances_[index];
+  if (e.reopened != kNoEvent) {
+    if (reopen(e).failed()) finish_reopening(e, nullptr, Value());
+    return;
+  }
   if (row(e).state != Row::State::Waiting || lifetimes_[index].phase == Phase::Opening) return;
   if (!e.left && !lifetimes_[index].claimed && !lifetimes_.is_held(e.use)) return park(e);
   // One that nobody needed is only looked at, and opens nothing else.
@@ -275,26 +280,48 @@ Step<> Ephemerals::open(Instance& e) {
     return {};
   }
   lifetimes_.claim(index);
-  provider::Provider* provider = PRAVO_AWAIT(with_.steps.provider_for(id, lifetimes_.provider_of(e.use)));
+  return call_open(e, config);
+}
+
+Step<> Ephemerals::call_open(Instance& e, const Value& config) {
+  OpeningList sources =
+      sources_of(with_.steps.interpreter_of(e.task), config_of_instance(*e.module, e.resource, e.row), e.use.recorded);
+  PRAVO_AWAIT(await_fresh(e.task, sources));
+  provider::Provider* provider = PRAVO_AWAIT(with_.steps.provider_for(e.task, lifetimes_.provider_of(e.use)));
+  note_used(sources);
+  const Schema* type = schema(info(e));
+  const InstanceAddress where = address(e);
   // A mock is not among the configured providers, and has nothing to renew or close.
-  const passes::ProviderConfig& used = order_.configs[order_.config_of(n)];
+  const passes::ProviderConfig& used = order_.configs[order_.config_of(e.use.node)];
   const bool mocked = with_.context.doubles != nullptr && with_.context.doubles->mock(used) != nullptr;
   if (mocked)
     provider = &with_.context.doubles->provider_for({where, used}, *provider, with_private_marks(type->block, config));
-  lifetimes_.opening(index);
-  auto input = std::make_shared<DataInput>();
-  input->type = with_.context.program.text(r.type);
-  input->schema = type;
-  input->config = config.without_deep_marks();
-  auto output = std::make_shared<OpenOutput>();
-  auto since = std::chrono::steady_clock::now();
+  if (e.reopened == kNoEvent) lifetimes_.opening(e.id);
+
+  const auto opening = std::make_shared<Opening>();
+  opening->instance = e.id;
+  opening->closes_at_once = provider->opens_at_once();
+  opening->issuer = openings_.current(provider_of(e));
+  if (opening->issuer != nullptr)
+    sources.insert(sources.end(), opening->issuer->sources.begin(), opening->issuer->sources.end());
+  opening->sources = std::move(sources);
+  const DataInput input{with_.context.program.text(info(e).type), type, config.without_deep_marks(), {}};
+  const auto output = std::make_shared<OpenOutput>();
   with_.reporter.started(where, {}, Observer::Operation::Open, {});
-  auto work = [provider, input, output, mocked, context = open_context(e, config)] {
-    *output = open_ephemeral(*provider, *input, context);
-    output->open &= !mocked;
+  auto work = [provider, input, output, context = open_context(e, config)] {
+    *output = open_ephemeral(*provider, input, context);
   };
-  auto finish = [this, index, config, output, since] { opened(index, config, std::move(*output), since); };
-  with_.scheduler.call(provider->opens_at_once(), traced(where, "open", work), finish);
+  // The provider may be replaced during the call.
+  auto finish = [this, opening, config, output, name = input.type,
+                 issuer = mocked ? nullptr : with_.providers.lease_provider(provider_of(e))]() mutable {
+    if (output->open && issuer != nullptr) {
+      opening->lease = leases_.add(issuer, std::string(name), output->private_data, output->renew_at);
+      of_lease_.push_back(opening);
+    }
+    issuer.reset();
+    opened(opening, config, std::move(*output));
+  };
+  with_.scheduler.call(provider->opens_at_once(), traced(where, "open", work), std::move(finish));
   return {};
 }
 
@@ -321,9 +348,9 @@ bool Ephemerals::is_valid(const Instance& e, const Value& config) {
                                 {&secrets, 1});
 }
 
-void Ephemerals::opened(uint32_t index, const Value& config, OpenOutput output,
-                        std::chrono::steady_clock::time_point since) {
+void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& config, OpenOutput output) {
   tell_progress();
+  const Id index = opening->instance;
   Instance& e = instances_[index];
   const ResourceInfo& r = info(e);
   const Schema& type = *schema(r);
@@ -332,23 +359,24 @@ void Ephemerals::opened(uint32_t index, const Value& config, OpenOutput output,
   if (!output.result.is_null())
     value = with_schema_marks(type.block, with_sensitive_of(output.result, config)).with_marks(MarkSet::Ephemeral);
   const Value told = with_private_marks(type.block, config);
-  e.secret = without_open_parts(value, told);
-  with_.reporter.secrets().add(e.secret);
+  opening->secret = without_open_parts(value, told);
+  with_.reporter.secrets().add(opening->secret);
   with_.reporter.secrets().add_notes(output.private_data);
+  explicit_bzero(output.private_data.data(), output.private_data.size());
   const ModuleBody& body = e.module->body();
-  Value secrets[] = {told, e.secret};
-  const bool errors =
-      with_.reporter.report(output.messages, body, body.operand(r.inst, 0), r.range, where.to_string(), secrets);
+  Value secrets[] = {told, opening->secret};
+  const bool errors = with_.reporter.report(output.messages, body, body.operand(r.inst, 0), r.range, where.to_string(),
+                                            secrets, false, {}, [&] { return age_notes(provider_of(e), e.task); });
   const bool good = !errors && !output.failed;
-  with_.reporter.ended(where, {}, Observer::Operation::Open, {}, since, good);
-  if (output.open) {
-    e.lease =
-        leases_.add(with_.providers.lease_provider(provider_of(e)), std::string(with_.context.program.text(r.type)),
-                    std::move(output.private_data), output.renew_at);
-    if (with_.context.left_behind != nullptr) e.noted = with_.context.left_behind->opened(where.to_string());
-    of_lease_.push_back(index);
-  }
-  lifetimes_.opened(index, output.open);
+  with_.reporter.ended(where, {}, Observer::Operation::Open, {}, opening->since, good);
+  const bool has_lease = opening->lease.has_value();
+  if (has_lease && with_.context.left_behind != nullptr)
+    opening->noted = with_.context.left_behind->opened(where.to_string());
+  if (!has_lease) opening->drop_sources();
+  end_provider_uses(e.task);
+  if (e.reopened != kNoEvent) return finish_reopening(e, has_lease ? opening : nullptr, good ? value : Value());
+  if (has_lease) e.opening = opening;
+  lifetimes_.opened(index, has_lease);
   if (!good || (!e.use.recorded && !with_.steps.holds_postconditions(e.task, value)))
     fail(e);
   else

@@ -14,12 +14,12 @@
 #include "runtime/exec/core/completion.h"
 #include "runtime/exec/core/reporter.h"
 #include "runtime/exec/core/task_table.h"
+#include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/ephemeral/ephemeral_lifetimes.h"
 #include "runtime/exec/ephemeral/instance_steps.h"
-#include "runtime/exec/ephemeral/leases.h"
+#include "runtime/exec/ephemeral/openings.h"
 #include "runtime/exec/providers/provider_lifetimes.h"
 #include "runtime/plan/operations.h"
-#include "runtime/support/left_behind.h"
 
 namespace pravo::runtime {
 
@@ -85,6 +85,19 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   // Lets go the values of those that are closed, and what was made of them. Not while a value is being computed.
   void forget_closed();
 
+  // --- providers that are configured from them
+  // The open instances that an evaluated value was computed from.
+  OpeningList sources_of(Interpreter& interpreter, ValueRef value, bool recorded);
+  // These two first reopen the sources that are too old. The second then leaves a running provider to be started anew.
+  Step<> start_provider(TaskId task, ProviderUse use, OpeningList sources);
+  Step<> replace_stale_provider(TaskId task, ProviderUse use);
+  // Between these two, the provider instance that a task has got keeps running, even if it is replaced.
+  void begin_provider_use(TaskId task, ProviderUse use);
+  void end_provider_uses(TaskId task);
+  void provider_ended(ProviderUse use);
+  // For the errors of a provider: its sources and their age.
+  std::vector<DiagnosticNote> age_notes(ProviderUse use, std::optional<TaskId> task);
+
   // --- the end of the walk
   // Whether it is no fault that a task never ran: it waits for what nobody needed.
   bool may_leave(TaskId task) const;
@@ -110,13 +123,13 @@ class Ephemerals : private EphemeralLifetimes::Actions {
     TaskId task = 0;
     bool parked = true;  // its task is held
     bool wanted = false;
-    bool held_to_open = false;        // and no longer
-    bool asked_last = false;          // a check or an output needs it, if nobody else does
-    bool left = false;                // nobody needed it
-    std::optional<Leases::Id> lease;  // once it was opened
-    LeftBehind::Open* noted = nullptr;
+    bool held_to_open = false;         // and no longer
+    bool asked_last = false;           // a check or an output needs it, if nobody else does
+    bool left = false;                 // nobody needed it
+    std::shared_ptr<Opening> opening;  // the latest
+    EventId reopened = kNoEvent;       // while it is being opened again
+    uint8_t unused_reopenings = 0;
     Row recorded;  // with recorded values; others have theirs in the walk's groups
-    Value secret;  // what messages must not show
   };
 
   // Lines from the threads of open resources.
@@ -140,9 +153,10 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   Step<std::vector<uint32_t>> find_instances(TaskId task, NodeIndex ephemeral);
   Step<std::vector<ModuleInstance*>> find_modules(TaskId task, NodeIndex ephemeral);
   Step<> open(Instance& e);
+  Step<> call_open(Instance& e, const Value& config);
   provider::OpenContext open_context(const Instance& e, const Value& config);
   bool is_valid(const Instance& e, const Value& config);
-  void opened(uint32_t index, const Value& config, OpenOutput output, std::chrono::steady_clock::time_point since);
+  void opened(const std::shared_ptr<Opening>& opening, const Value& config, OpenOutput output);
   void finish(Instance& e, Value value);
   void give_up(Instance& e);
   void fail(Instance& e);
@@ -166,11 +180,23 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   void hold_provider(ProviderUse use) override { with_.providers.hold(use); }
   void release_provider(ProviderUse use) override { with_.providers.release(use); }
   void close(Id id) override;
-  bool report(const Instance& e, provider::Messages messages, std::string_view what);
+  void call_close(const std::shared_ptr<Opening>& opening, std::function<void()> then);
+  void forget_values_of(Interpreter& interpreter, NodeIndex ephemeral);
+  bool report(const Opening& opening, provider::Messages messages, std::string_view what);
   void tell_progress();
   void lose(Instance& e);
   void open_for_last();
   void leave_unneeded();
+
+  // --- ephemerals_reopen.cpp
+  // A resource for which the value must stay the same; kNoNode if it only configures providers.
+  NodeIndex pinning_user(NodeIndex ephemeral);
+  bool is_stale(const Opening& opening);
+  Step<> await_fresh(TaskId task, const OpeningList& sources);
+  void note_used(const OpeningList& sources);
+  Step<> reopen(Instance& e);
+  void finish_reopening(Instance& e, std::shared_ptr<Opening> opening, const Value& value);
+  void end_replaced();
 
   const Collaborators with_;
   Order& order_;
@@ -178,7 +204,9 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   EphemeralLifetimes lifetimes_;
   std::deque<Instance> instances_;  // by Id
   std::unordered_map<TaskId, uint32_t> of_task_;
-  std::vector<uint32_t> of_lease_;  // the instance of each, in the order of opening
+  std::vector<std::weak_ptr<Opening>> of_lease_;  // in the order of opening
+  Openings openings_{order_.configs};
+  std::vector<NodeIndex> pinning_users_;  // by node, computed on demand
   std::vector<Ask> asks_;
   Opens opens_ = Opens::Now;
   std::unique_ptr<RecordedEffects> recorded_effects_;

@@ -12,25 +12,32 @@ namespace pravo::runtime {
 
 void Ephemerals::close(uint32_t index) {
   take_news();  // what happened before is told before
-  Instance& e = instances_[index];
-  const Leases::Id lease = *e.lease;
   lifetimes_.closing(index);
-  const InstanceAddress where = address(e);
+  call_close(instances_[index].opening, [this, index] { lifetimes_.closed(index); });
+}
+
+void Ephemerals::call_close(const std::shared_ptr<Opening>& opening, std::function<void()> then) {
+  const Leases::Id lease = *opening->lease;
+  const InstanceAddress where = address(instances_[opening->instance]);
   auto since = std::chrono::steady_clock::now();
   with_.reporter.started(where, {}, Observer::Operation::Close, {});
   auto messages = std::make_shared<provider::Messages>();
   auto work = traced(where, "close", [this, lease, messages] { *messages = leases_.close(lease); });
-  auto finish = [this, index, where, messages, since] {
+  auto finish = [this, opening, where, messages, since, then = std::move(then)] {
     take_news();  // of a renewal that was under way
-    Instance& closed = instances_[index];
-    const bool errors = report(closed, std::move(*messages), "closed");
-    closed.secret = Value();
-    leases_.forget_private_data(*closed.lease);
-    if (closed.noted != nullptr && !errors) closed.noted->closed = true;
+    for (provider::Message& message : *messages)
+      if (message.severity == Severity::Error && message.detail.empty())
+        message.detail = "the issued credentials may still be valid; revoke them manually";
+    const bool errors = report(*opening, std::move(*messages), "closed");
+    opening->secret = Value();
+    leases_.forget_private_data(*opening->lease);
+    if (opening->noted != nullptr && !errors) opening->noted->closed = true;
     with_.reporter.ended(where, {}, Observer::Operation::Close, {}, since, !errors);
-    lifetimes_.closed(index);
+    opening->drop_sources();
+    end_replaced();
+    then();
   };
-  if (with_.providers.opens_at_once(provider_of(e))) {
+  if (opening->closes_at_once) {
     work();
     finish();
   } else {
@@ -46,32 +53,36 @@ void Ephemerals::forget_closed() {
   for (NodeIndex n : dead) {
     if (lifetimes_.is_active({n, false})) continue;
     for (uint32_t index : lifetimes_.instances_of({n, false}))
-      if (Instance& e = instances_[index]; e.lease)
+      if (Instance& e = instances_[index]; e.opening)
         row(e).value = Value::unknown(schema(info(e))->block.type).with_marks(MarkSet::Ephemeral);
-    with_.interpreter.forget_ephemeral([&](const ModuleInstance& module, InstId inst) {
-      return std::ranges::binary_search(order_.uses.of_value(module.static_module, inst), n);
-    });
+    forget_values_of(with_.interpreter, n);
   }
   with_.reporter.secrets().release_ephemeral();
+}
+
+void Ephemerals::forget_values_of(Interpreter& interpreter, NodeIndex ephemeral) {
+  interpreter.forget_ephemeral([&](const ModuleInstance& module, InstId inst) {
+    return std::ranges::binary_search(order_.uses.of_value(module.static_module, inst), ephemeral);
+  });
 }
 
 // --- renewals
 
 // What a provider says when it renews or closes. True: errors among it.
-bool Ephemerals::report(const Instance& e, provider::Messages messages, std::string_view what) {
+bool Ephemerals::report(const Opening& opening, provider::Messages messages, std::string_view what) {
   if (messages.empty()) return false;
+  const Instance& e = instances_[opening.instance];
   const std::string where = address(e).to_string();
   SecretFilter notes(SecretFilter::Sizes{.whole = 4, .piece = 7});
-  notes.add(texts_of_notes(leases_.private_data(*e.lease)));
+  notes.add(texts_of_notes(leases_.private_data(*opening.lease)));
   for (provider::Message& message : messages) {
     if (!message.own_summary) notes.hide(message.summary, "(hidden)");
     notes.hide(message.detail, "(hidden)");
-    if (lifetimes_[e.id].phase != Phase::Open && message.severity == Severity::Error && message.detail.empty())
-      message.detail = "the issued credentials may still be valid; revoke them manually";
   }
   const ResourceInfo& r = info(e);
-  return with_.reporter.report(messages, e.module->body(), InstId(), r.range, where, {&e.secret, 1}, false,
-                               fmt::format("`{}` could not be {}", where, what));
+  // One that was replaced for its age has probably expired.
+  return with_.reporter.report(messages, e.module->body(), InstId(), r.range, where, {&opening.secret, 1},
+                               /*as_warnings=*/opening.is_replaced, fmt::format("`{}` could not be {}", where, what));
 }
 
 void Ephemerals::tell_progress() {
@@ -91,7 +102,8 @@ void Ephemerals::take_news() {
   if (any()) tell_progress();
   if (!leases_.has_news()) return;
   for (Leases::News& news : leases_.take_news()) {
-    Instance& e = instances_[of_lease_[news.lease]];
+    const std::shared_ptr<Opening> opening = of_lease_[news.lease].lock();
+    Instance& e = instances_[opening->instance];
     const InstanceAddress where = address(e);
     if (news.kind == Leases::News::Kind::Renewing) {
       with_.reporter.started(where, {}, Observer::Operation::Renew, {});
@@ -99,10 +111,10 @@ void Ephemerals::take_news() {
     }
     const bool good = news.kind == Leases::News::Kind::Renewed;
     with_.reporter.secrets().add_notes(leases_.private_data(news.lease));
-    report(e, std::move(news.messages), "renewed");
+    report(*opening, std::move(news.messages), "renewed");
     with_.reporter.ended(where, {}, Observer::Operation::Renew, {}, std::chrono::steady_clock::now() - news.elapsed,
                          good);
-    if (!good) lose(e);
+    if (!good && !opening->is_replaced) lose(e);
   }
 }
 
@@ -167,11 +179,14 @@ void Ephemerals::end() {
   // Nothing is to be done any more, so nobody needs a provider but what is open.
   with_.providers.release_all_except(lifetimes_.end_users());
   with_.scheduler.run();
+  openings_.end_all_uses();
+  end_replaced();
+  with_.scheduler.run();
   // What is left was held by tasks that waited for each other, or never got their turn.
   for (size_t lease = of_lease_.size(); lease-- > 0;) {
-    const uint32_t index = of_lease_[lease];
-    if (lifetimes_[index].phase != Phase::Open) continue;
-    close(index);
+    const std::shared_ptr<Opening> opening = of_lease_[lease].lock();
+    if (opening == nullptr || opening->is_replaced || lifetimes_[opening->instance].phase != Phase::Open) continue;
+    close(opening->instance);
     with_.scheduler.run();
   }
   lifetimes_.drop_holds();

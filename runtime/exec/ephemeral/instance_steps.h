@@ -26,6 +26,8 @@ class InstanceSteps {
   virtual Step<provider::Provider*> provider_for(TaskId task, ProviderUse use) = 0;
   // The instance of `config` that provider_for() has given to the task: `config` itself, unless it has `for_each`.
   virtual ConfigIndex provider_instance(TaskId task, ConfigIndex config) const = 0;
+  // The notes for an error of a provider, or of the instance of it that `task` has got.
+  virtual std::vector<DiagnosticNote> provider_notes(ProviderUse use, std::optional<TaskId> task) = 0;
   // Whether a plan leaves an ephemeral instance to the apply, since something that it depends on changes first.
   virtual Step<bool> opens_at_apply(TaskId /*task*/) { return false; }
   // Whether an apply creates or updates something that the task's instance depends on.

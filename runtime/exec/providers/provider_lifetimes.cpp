@@ -111,4 +111,15 @@ std::shared_ptr<LeaseProvider> ProviderLifetimes::lease_provider(ProviderUse use
   return known = std::make_shared<LeaseProvider>(entry.provider, std::move(restart));
 }
 
+std::shared_ptr<provider::Provider> ProviderLifetimes::detach(ProviderUse use) {
+  lease_providers_.erase(use.index());
+  pool_[use].state = Status::New;
+  return std::exchange(pool_[use].provider, nullptr);
+}
+
+void ProviderLifetimes::end_detached(std::shared_ptr<provider::Provider> instance, std::function<void()> then) {
+  pool_.leave(instance.get());
+  scheduler_.offload_end([instance = std::move(instance)]() mutable { instance.reset(); }, std::move(then));
+}
+
 }  // namespace pravo::runtime

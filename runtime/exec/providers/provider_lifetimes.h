@@ -34,6 +34,7 @@ class ProviderLifetimes {
   // Both ignore kNoConfig.
   void hold(ProviderUse use);
   void release(ProviderUse use);
+  bool is_held(ProviderUse block) { return pool_[block].users > 0; }
   // Drops all holds except the given number, by ProviderUse::index().
   void release_all_except(const std::map<uint32_t, uint32_t>& kept);
 
@@ -52,8 +53,10 @@ class ProviderLifetimes {
 
   // Of a running provider.
   provider::Provider& running(ProviderUse use) { return *pool_[use].provider; }
-  bool opens_at_once(ProviderUse use) { return pool_[use].provider->opens_at_once(); }
   std::shared_ptr<LeaseProvider> lease_provider(ProviderUse use);
+  // Makes the next request start a new instance. The old one goes on with its calls until end_detached().
+  std::shared_ptr<provider::Provider> detach(ProviderUse use);
+  void end_detached(std::shared_ptr<provider::Provider> instance, std::function<void()> then);
 
   // Asks all calls in progress to end soon.
   void stop_all() { pool_.stop_all(); }

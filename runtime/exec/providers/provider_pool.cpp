@@ -36,9 +36,13 @@ std::shared_ptr<provider::Provider> ProviderPool::take(ProviderUse use) {
   const Entry::State state = entry.state == Entry::State::Failed ? entry.state : Entry::State::New;
   entry = {};
   entry.state = state;
-  std::lock_guard lock(mutex_);
-  std::erase(running_, out.get());
+  leave(out.get());
   return out;
+}
+
+void ProviderPool::leave(const provider::Provider* provider) {
+  std::lock_guard lock(mutex_);
+  std::erase(running_, provider);
 }
 
 void ProviderPool::stop_all() {

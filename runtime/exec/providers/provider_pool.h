@@ -47,6 +47,7 @@ class ProviderPool {
 
   // Takes note of an instance that is about to be configured, on any thread. False: all are being stopped.
   bool enter(provider::Provider& provider);
+  void leave(const provider::Provider* provider);
   // Takes an instance out that nobody needs any more. It ends when it is destroyed, which may take a while.
   std::shared_ptr<provider::Provider> take(ProviderUse use);
   template <class F>

@@ -82,6 +82,9 @@ class Walk : public EffectSource, public TaskRunner, public InstanceSteps, priva
     const auto found = provider_instances_.find(task);
     return found == provider_instances_.end() ? config : found->second;
   }
+  std::vector<DiagnosticNote> provider_notes(ProviderUse use, std::optional<TaskId> task) final {
+    return ephemerals_.age_notes(use, task);
+  }
   bool holds_postconditions(TaskId task, const Value& value) final;
   void finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, Value value, bool changed) final;
   void fail_row(ModuleInstance& module, uint32_t resource, uint32_t row) final;
@@ -295,7 +298,7 @@ class Walk : public EffectSource, public TaskRunner, public InstanceSteps, priva
   Step<> configure_provider(TaskId task, ProviderUse use);
   void hold_providers();
   void provider_held(ProviderUse use) final { ephemerals_.lifetimes().provider_held(use); }
-  void provider_ended(ProviderUse use) final { ephemerals_.lifetimes().provider_ended(use); }
+  void provider_ended(ProviderUse use) final { ephemerals_.provider_ended(use); }
 
   std::map<std::pair<uint32_t, uint32_t>, Surplus> surplus_;  // by module instance and resource
   DependencyChains chains_{graph_};

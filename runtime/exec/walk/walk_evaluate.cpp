@@ -100,7 +100,9 @@ bool Walk::report(TaskId task, const provider::Messages& messages, const Value& 
   const ResourceInfo& info = info_of(task);
   const std::array secrets{with_private_marks(schema(info)->block, config), object};
   return reporter_.report(messages, body, body.operand(info.inst, 0), info.range, address(task).to_string(), secrets,
-                          as_warnings);
+                          as_warnings, {}, [&] {
+                            return provider_notes({provider_of(task), false}, task);
+                          });
 }
 
 Step<Value> Walk::evaluate_with_self(TaskId task, InstId inst, const Value& self) {

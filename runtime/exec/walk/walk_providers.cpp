@@ -28,13 +28,17 @@ Step<provider::Provider*> Walk::provider_for(TaskId task, ProviderUse use) {
     use.config = PRAVO_AWAIT(choose_provider_instance(task));
   if (context_.doubles != nullptr)
     if (provider::Provider* mock = context_.doubles->mock(configs_[use.config])) return mock;
+  if (providers_.request(use) == ProviderLifetimes::Status::Ready)
+    PRAVO_AWAIT(ephemerals_.replace_stale_provider(task, use));
   const ProviderLifetimes::Status status = providers_.request(use);
   if (status == ProviderLifetimes::Status::Failed) return Halt::Failed;
   // Whoever comes first evaluates the configuration, and waits for what that needs.
   const Step<> configured = status == ProviderLifetimes::Status::New ? configure_provider(task, use) : Step<>();
   if (configured.failed()) providers_.fail(use);
   PRAVO_AWAIT(configured);
-  return providers_.await(task, use);
+  provider::Provider* provider = PRAVO_AWAIT(providers_.await(task, use));
+  ephemerals_.begin_provider_use(task, use);
+  return provider;
 }
 
 provider::Provider* Walk::with_double(provider::Provider* provider, ConfigIndex used, const InstanceAddress& where,
@@ -196,6 +200,9 @@ bool Walk::requires_known(ConfigIndex config, const EvaluatedProvider& evaluated
 // Evaluates a configuration and starts its provider.
 Step<> Walk::configure_provider(TaskId task, ProviderUse use) {
   const EvaluatedProvider evaluated = PRAVO_AWAIT(evaluate_provider(task, use));
+  Interpreter& interpreter = use.recorded ? interpreter_of_state() : interpreter_;
+  PRAVO_AWAIT(
+      ephemerals_.start_provider(task, use, ephemerals_.sources_of(interpreter, evaluated.written, use.recorded)));
   if (!evaluated.value.is_wholly_known()) unknown_providers_.insert(use.index());
   if (!configuring(use.config, evaluated)) return Halt::Failed;
   if (!use.recorded) places_.configured(use.config, *evaluated.schema, evaluated.value);
@@ -203,7 +210,8 @@ Step<> Walk::configure_provider(TaskId task, ProviderUse use) {
   const auto report = [this, use, written = evaluated.written.inst,
                        place = evaluated.place](const provider::Messages& messages) {
     const ProviderConfig& c = configs_[use.config];
-    return reporter_.report(messages, modules_.body(c.module), written, place, c.name, {});
+    return reporter_.report(messages, modules_.body(c.module), written, place, c.name, {}, false, {},
+                            [&] { return provider_notes(use, {}); });
   };
   providers_.start(use, evaluated.value.without_deep_marks(), report, evaluated.idle);
   return {};

@@ -275,7 +275,7 @@ bool Run::compile() {
     load_rules_if_valid();
   preflight_.mode = settings_.preflight.value_or(preflight_.mode);
   preflight_.timeout = settings_.preflight_timeout.value_or(preflight_.timeout);
-  if (!c.diags.has_errors() && !for_saved_plan) plan_settings_ = load_plan_settings(c, settings_.directory);
+  if (!c.diags.has_errors()) plan_settings_ = load_plan_settings(c, settings_.directory);
   if (c.diags.has_errors()) return false;
   std::optional<Encryption> encryption = load_encryption(c, c.diags);
   if (!encryption) return false;
@@ -311,6 +311,9 @@ bool Run::open_state() {
     for (const auto& [name, input] : *purpose_.inputs)
       context.variables.emplace_back(input).name = c.names.intern(name);
   context.widens_reads = settings_.widens_reads.value_or(plan_settings_.widens_reads);
+  if (const auto age = settings_.ephemeral_max_age ? settings_.ephemeral_max_age : plan_settings_.ephemeral_max_age;
+      age && age->count() > 0 && !settings_.eager_ephemeral)
+    context.ephemeral_max_age = age;
   context.log = log_.get();
   host_.signals.connect(context);
   if (purpose_.shows_progress) context.observer = &host_.listener;

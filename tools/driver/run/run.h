@@ -42,6 +42,7 @@ struct RunSettings : StateOptions {
   std::optional<std::chrono::milliseconds> preflight_timeout;
   std::optional<bool> incremental;
   std::optional<bool> strict;
+  std::optional<std::chrono::milliseconds> ephemeral_max_age;
 };
 
 using InputsByName = std::map<std::string, runtime::RootVariable>;

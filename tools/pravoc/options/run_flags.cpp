@@ -36,6 +36,13 @@ void add_preflight_flags(CLI::App& command, RunOptions& options, bool hidden) {
     if (hidden) option->group("");
 }
 
+std::chrono::milliseconds duration_argument(const std::string& text) {
+  const std::optional<std::chrono::milliseconds> duration = parse_timeout(text);
+  if (!duration)
+    throw CLI::ValidationError("`" + printable(text) + "` is not a valid duration; use a value such as 30s or 2m");
+  return *duration;
+}
+
 void add_recover_flags(CLI::App& command, RunOptions& options) {
   command.add_option("--adopt", options.adopt, "Keep the object of this create in the state; may be repeated")
       ->type_name("ADDRESS[=ID]")
@@ -244,6 +251,13 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
                      "Exit with 2 if the saved plan leaves deferred changes");
   }
   command.add_flag("--auto-approve", options.auto_approve, "Skip the confirmation prompt");
+  command
+      .add_option_function<std::string>(
+          "--ephemeral-max-age",
+          [&options](const std::string& text) { options.ephemeral_max_age = duration_argument(text); },
+          "Between operations, reopen the ephemeral resources that only configure providers once they are this old "
+          "(default: 0s, never)")
+      ->type_name("DURATION");
   command.add_flag("--suppress-forget-errors", options.suppress_forget_errors,
                    "In OpenTofu's dialect, let a destroy succeed although it only forgets some objects");
   add_output_flags();
@@ -314,17 +328,14 @@ void refuse_contradictions(RunCommand kind, const RunOptions& options) {
     refuse("-invoke cannot be used with -destroy, -replace, -target, -exclude or -generate-config-out");
   if (options.eager_ephemeral && options.lazy_ephemeral)
     refuse("-eager-ephemeral and -lazy-ephemeral are mutually exclusive");
+  if (options.eager_ephemeral && options.ephemeral_max_age)
+    refuse("-eager-ephemeral and -ephemeral-max-age are mutually exclusive");
 }
 
 void add_lock_flags(CLI::App& command, driver::StateOptions& options) {
   add_switch(command, "--lock", options.lock, "Do not lock the state");
   command.add_flag("!--no-lock", options.lock)->group("");  // an older spelling
-  auto set_timeout = [&options](const std::string& text) {
-    const std::optional<std::chrono::milliseconds> timeout = parse_timeout(text);
-    if (!timeout)
-      throw CLI::ValidationError("`" + printable(text) + "` is not a valid duration; use a value such as 30s or 2m");
-    options.lock_timeout = *timeout;
-  };
+  auto set_timeout = [&options](const std::string& text) { options.lock_timeout = duration_argument(text); };
   command
       .add_option_function<std::string>("--lock-timeout", set_timeout,
                                         "How long to wait for the state lock, such as 30s or 2m")

@@ -218,7 +218,10 @@ Step<> Orphans::ask_provider(TaskId task, const Orphan& orphan) {
 void Orphans::take_answer(const Orphan& orphan, const Schema& type, const Value& before, PlanOutput& answer) {
   const InstanceAddress& where = orphan.address;
   const std::string text = where.to_string();
-  if (with_.reporter.report(answer.messages, with_.modules.body(0), InstId(), {}, text, {&before, 1}) ||
+  if (with_.reporter.report(answer.messages, with_.modules.body(0), InstId(), {}, text, {&before, 1}, false, {},
+                            [&] {
+                              return with_.walk.provider_notes({orphan.config, false}, {});
+                            }) ||
       answer.failed || answer.refreshed.failed)
     return;
   if (answer.refresh_ignored) with_.diags.emit({}, diag::RefreshIgnored, text).address(text);
