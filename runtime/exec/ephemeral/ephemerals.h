@@ -182,7 +182,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   void close(Id id) override;
   void call_close(const std::shared_ptr<Opening>& opening, std::function<void()> then);
   void forget_values_of(Interpreter& interpreter, NodeIndex ephemeral);
-  bool report(const Opening& opening, provider::Messages messages, std::string_view what);
+  bool report(const Opening& opening, provider::Messages messages, std::string_view what, bool as_warnings);
   void tell_progress();
   void lose(Instance& e);
   void open_for_last();

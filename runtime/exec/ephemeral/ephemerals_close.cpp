@@ -28,7 +28,8 @@ void Ephemerals::call_close(const std::shared_ptr<Opening>& opening, std::functi
     for (provider::Message& message : *messages)
       if (message.severity == Severity::Error && message.detail.empty())
         message.detail = "the issued credentials may still be valid; revoke them manually";
-    const bool errors = report(*opening, std::move(*messages), "closed");
+    // One that was replaced for its age has probably expired.
+    const bool errors = report(*opening, std::move(*messages), "closed", /*as_warnings=*/opening->is_replaced);
     opening->secret = Value();
     leases_.forget_private_data(*opening->lease);
     if (opening->noted != nullptr && !errors) opening->noted->closed = true;
@@ -69,7 +70,7 @@ void Ephemerals::forget_values_of(Interpreter& interpreter, NodeIndex ephemeral)
 // --- renewals
 
 // What a provider says when it renews or closes. True: errors among it.
-bool Ephemerals::report(const Opening& opening, provider::Messages messages, std::string_view what) {
+bool Ephemerals::report(const Opening& opening, provider::Messages messages, std::string_view what, bool as_warnings) {
   if (messages.empty()) return false;
   const Instance& e = instances_[opening.instance];
   const std::string where = address(e).to_string();
@@ -80,9 +81,8 @@ bool Ephemerals::report(const Opening& opening, provider::Messages messages, std
     notes.hide(message.detail, "(hidden)");
   }
   const ResourceInfo& r = info(e);
-  // One that was replaced for its age has probably expired.
-  return with_.reporter.report(messages, e.module->body(), InstId(), r.range, where, {&opening.secret, 1},
-                               /*as_warnings=*/opening.is_replaced, fmt::format("`{}` could not be {}", where, what));
+  return with_.reporter.report(messages, e.module->body(), InstId(), r.range, where, {&opening.secret, 1}, as_warnings,
+                               fmt::format("`{}` could not be {}", where, what));
 }
 
 void Ephemerals::tell_progress() {
@@ -109,12 +109,18 @@ void Ephemerals::take_news() {
       with_.reporter.started(where, {}, Observer::Operation::Renew, {});
       continue;
     }
+    if (news.kind == Leases::News::Kind::Retrying) {
+      if (with_.context.observer != nullptr)
+        with_.context.observer->ephemeral_progress(where, "Renewal failed, retrying...");
+      continue;
+    }
+    const bool is_lost = news.kind == Leases::News::Kind::Failed && !opening->is_replaced;
     const bool good = news.kind == Leases::News::Kind::Renewed;
     with_.reporter.secrets().add_notes(leases_.private_data(news.lease));
-    report(*opening, std::move(news.messages), "renewed");
+    report(*opening, std::move(news.messages), "renewed", /*as_warnings=*/!is_lost);
     with_.reporter.ended(where, {}, Observer::Operation::Renew, {}, std::chrono::steady_clock::now() - news.elapsed,
                          good);
-    if (!good && !opening->is_replaced) lose(e);
+    if (is_lost) lose(e);
   }
 }
 

@@ -11,6 +11,11 @@ namespace pravo::runtime {
 namespace {
 // A provider that wants to be asked at a time which has passed, again and again, gets this much rest.
 constexpr std::chrono::milliseconds kShortest{50};
+// The protocol does not tell when a lease ends. Providers usually ask for a renewal at half of its life, so the pauses
+// double from a fortieth of that time, and add up to three quarters of it.
+constexpr int kRenewalRetries = 5;
+constexpr int kFirstPauseDivisor = 40;
+constexpr std::chrono::seconds kMaxFirstPause{2};
 }  // namespace
 
 Leases::~Leases() {
@@ -63,29 +68,40 @@ void Leases::watch() {
 }
 
 void Leases::renew(Lease& lease, Id id) {
-  std::string private_data;
-  {
-    std::lock_guard lock(mutex_);
-    private_data = lease.private_data;
-    news_.push_back({id, News::Kind::Renewing, {}, {}});
-    has_news_ = true;
-  }
   const auto since = std::chrono::steady_clock::now();
-  provider::RenewResponse response;
-  provider::Messages messages = lease.provider->call([&](provider::Provider& provider) {
-    response = provider.renew_ephemeral(lease.type, private_data);
-    return std::exchange(response.messages, {});
-  });
-  const bool failed = provider::has_errors(messages);
-  std::lock_guard lock(mutex_);
-  if (!response.private_data.empty()) lease.private_data = std::move(response.private_data);
-  // What could not be renewed is lost; there is no use in asking again.
-  lease.renew_at = failed ? std::nullopt : response.renew_at;
-  if (lease.renew_at) lease.renew_at = std::max(*lease.renew_at, std::chrono::system_clock::now() + kShortest);
-  lease.renewing = false;
-  news_.push_back({id, failed ? News::Kind::Failed : News::Kind::Renewed, std::move(messages),
-                   std::chrono::steady_clock::now() - since});
-  has_news_ = true;
+  std::unique_lock lock(mutex_);
+  const auto tell = [&](News::Kind kind, provider::Messages messages = {}) {
+    news_.push_back({id, kind, std::move(messages), std::chrono::steady_clock::now() - since});
+    has_news_ = true;
+  };
+  tell(News::Kind::Renewing);
+  auto pause = std::min<Time::duration>((std::chrono::system_clock::now() - lease.granted_at) / kFirstPauseDivisor,
+                                        kMaxFirstPause);
+  lease.renew_at.reset();
+  for (int retries = 0; lease.renewing; ++retries, pause *= 2) {
+    provider::RenewResponse response;
+    // Only this thread changes the lease while `renewing` is set.
+    lock.unlock();
+    provider::Messages messages = lease.provider->call([&](provider::Provider& provider) {
+      response = provider.renew_ephemeral(lease.type, lease.private_data);
+      return std::exchange(response.messages, {});
+    });
+    lock.lock();
+    if (!response.private_data.empty()) lease.private_data = std::move(response.private_data);
+    News::Kind result = News::Kind::Failed;
+    if (!provider::has_errors(messages)) {
+      result = News::Kind::Renewed;
+      lease.granted_at = std::chrono::system_clock::now();
+      if (response.renew_at && !lease.closing)
+        lease.renew_at = std::max(*response.renew_at, lease.granted_at + kShortest);
+    } else if (retries < kRenewalRetries) {
+      if (retries == 0) tell(News::Kind::Retrying);
+      if (!changed_.wait_for(lock, pause, [&] { return lease.closing || ending_; })) continue;
+      result = News::Kind::Abandoned;
+    }
+    tell(result, std::move(messages));
+    lease.renewing = false;
+  }
   changed_.notify_all();
 }
 
@@ -93,8 +109,9 @@ provider::Messages Leases::close(Id id) {
   std::unique_lock lock(mutex_);
   Lease& lease = *leases_[id];
   lease.renew_at.reset();
+  lease.closing = true;
+  changed_.notify_all();
   changed_.wait(lock, [&] { return !lease.renewing; });
-  lease.renew_at.reset();
   PRAVOC_CHECK(lease.provider != nullptr);
   std::shared_ptr<LeaseProvider> provider = std::move(lease.provider);
   const std::string private_data = lease.private_data;

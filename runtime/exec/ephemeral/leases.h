@@ -24,7 +24,13 @@ class Leases {
   // What happened to one of them meanwhile.
   struct News {
     Id lease;
-    enum class Kind : uint8_t { Renewing, Renewed, Failed } kind;
+    enum class Kind : uint8_t {
+      Renewing,
+      Renewed,
+      Retrying,
+      Failed,
+      Abandoned,  // it has failed, and the lease was closed before the next attempt
+    } kind;
     provider::Messages messages;
     std::chrono::steady_clock::duration elapsed{};
   };
@@ -54,6 +60,8 @@ class Leases {
     std::string type;
     std::string private_data;
     std::optional<Time> renew_at;
+    Time granted_at = std::chrono::system_clock::now();
+    bool closing = false;
     bool renewing = false;
     std::thread renewal;  // the last one
   };
