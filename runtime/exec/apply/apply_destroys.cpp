@@ -4,6 +4,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/apply_walk.h"
+#include "runtime/exec/core/declared_block.h"
 #include "runtime/mocks/test_doubles.h"
 #include "runtime/plan/destroy_sequence.h"
 #include "runtime/plan/object_parts.h"
@@ -59,6 +60,13 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
     state_.set_changed();
     finish_destroy(destroy, true);
     return {};
+  }
+  // The users of a token or a tunnel are done before this stage, but their providers may still be ending, after which
+  // it is closed. One that stays open beyond that was opened with the new objects.
+  if (!destroy.since && scheduler_.is_ending() &&
+      ephemerals_.lifetimes().has_open_dependent(declared_block(graph_, change.address.resource))) {
+    scheduler_.wait_for_an_end(id);
+    return Halt::Waiting;
   }
   provider::Provider* provider = PRAVO_AWAIT(provider_for(id, destroy.node->provider));
   const std::string& provider_address = configs_[destroy.node->provider.config].address;

@@ -88,6 +88,11 @@ void Scheduler::offload_end(std::function<void()> work, std::function<void()> fi
   hand_over(ends_, {std::move(work), std::move(finish)});
 }
 
+void Scheduler::wait_for_an_end(TaskId task) {
+  if (next_end_ == kNoEvent) next_end_ = new_event();
+  wait(task, {&next_end_, 1});
+}
+
 void Scheduler::offload_read(Read read) {
   waiting_reads_.push_back(std::move(read));
   start_reads();
@@ -193,6 +198,7 @@ void Scheduler::run() {
       ++callbacks_;
       current_chain() = done.chain;
       done.finish();
+      if (done.lane == &ends_ && next_end_ != kNoEvent) signal(std::exchange(next_end_, kNoEvent));
     }
     if (!finished.empty()) continue;
     if (idle_ && busy && wait) idle_();

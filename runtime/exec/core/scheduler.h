@@ -81,6 +81,9 @@ class Scheduler {
   size_t peak() const { return peak_; }
   // As offload(), for what ends something. It does not wait for operations that take long, nor do they wait for it.
   void offload_end(std::function<void()> work, std::function<void()> finish);
+  bool is_ending() const { return ends_.under_way > 0; }
+  // Runs the task again when one of these has finished.
+  void wait_for_an_end(TaskId task);
 
   // Until no task is ready and no work is under way.
   void run();
@@ -148,6 +151,7 @@ class Scheduler {
   std::condition_variable work_done_;
   Lane operations_;
   Lane ends_;
+  EventId next_end_ = kNoEvent;
   Lane reads_;
   std::vector<Finished> finished_;
   bool stopping_ = false;

@@ -249,6 +249,12 @@ std::vector<ProviderUse> EphemeralLifetimes::dependent_providers(Use use) {
   return out;
 }
 
+bool EphemeralLifetimes::has_open_dependent(NodeIndex resource) const {
+  return resource != kNoNode && std::ranges::any_of(holds_, [&](const auto& entry) {
+           return entry.second.busy > 0 && order_.graph.depends_on(entry.first.node, resource);
+         });
+}
+
 // --- the end of the walk
 
 void EphemeralLifetimes::release_inputs_of(NodeIndex ephemeral) {

@@ -85,6 +85,8 @@ class EphemeralLifetimes {
   bool is_active(Use use) { return holds_[use].active; }
   // The providers that are configured from `use`, directly or through other ephemeral resources.
   std::vector<ProviderUse> dependent_providers(Use use);
+  // Whether one that depends on the resource is open, or is being closed.
+  bool has_open_dependent(NodeIndex resource) const;
 
   // --- the end of the walk, in this order
   void release_late_inputs();
