@@ -90,8 +90,9 @@ struct PlanInput {
 struct PlanOutput {
   bool failed = false;
   bool unread = false;
-  bool is_deferred = false;      // it has failed, but the provider expects a later plan to succeed
-  bool refresh_ignored = false;  // because of `provider_unknown`
+  bool is_deferred = false;         // it has failed, but the provider expects a later plan to succeed
+  bool refresh_ignored = false;     // because of `provider_unknown`
+  bool refresh_hid_change = false;  // likewise, so this is the plan of the record
   provider::Messages messages;
   RefreshOutput refreshed;
   ImportKey import;  // of the input

@@ -3,6 +3,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/plan/quirks.h"
 #include "runtime/exec/plan/target_checks.h"
+#include "runtime/show/change_remarks.h"
 
 namespace pravo::runtime {
 
@@ -102,13 +103,33 @@ Step<> ResourcePlanner::take_answer(const ManagedInstance& instance, const PlanO
     if (answer.is_deferred) records_.obstacles.add_deferred_instance(instance.task, first_message);
     return Halt::Failed;
   }
-  if (answer.refresh_ignored)
-    with_.diags.emit(instance.info.range, diag::RefreshIgnored, instance.address.to_string())
-        .address(instance.address.to_string());
+  PRAVO_AWAIT(report_doubtful_refresh(instance, answer));
   update_prior(instance, answer, before);
   if (instance.recorded != nullptr && with_.rules.uses_blocks)
     orphans_.add_deposed(*instance.resource, *instance.recorded, false);
   return with_.is_refresh() ? finish_refresh(instance, before) : add_change(instance, answer, before, refresh.stale);
+}
+
+// A provider with an unknown address uses a default one.
+Step<> ResourcePlanner::report_doubtful_refresh(const ManagedInstance& instance, const PlanOutput& answer) {
+  if (!with_.walk.has_unknown_config({with_.walk.provider_of(instance.task), false})) return {};
+  const std::string name = instance.address.to_string();
+  const auto report = [&](auto row, const auto&... arguments) {
+    return with_.diags.emit(instance.info.range, row, name, arguments...).address(name);
+  };
+  const RefreshOutput& read = answer.refreshed;
+  if (answer.refresh_ignored) {
+    report(diag::RefreshIgnored);
+  } else if (answer.refresh_hid_change && is_replace(answer.action)) {
+    // If the right server has answered, the replacement would destroy the object for nothing.
+    report(diag::ReplacementInDoubt);
+    return Halt::Failed;
+  } else if (answer.refresh_hid_change) {
+    report(diag::RefreshInDoubt, "the answer would hide a change, so the plan uses the state");
+  } else if (!read.current.is_null() && !same_but_for_unset(read.recorded, read.current)) {
+    report(diag::RefreshInDoubt, "the plan uses that answer");
+  }
+  return {};
 }
 
 void ResourcePlanner::tell_read(const ManagedInstance& instance, const PlanOutput& answer, const Value& before,

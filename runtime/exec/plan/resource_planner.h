@@ -34,6 +34,7 @@ class ResourcePlanner {
   Step<Value> evaluate(TaskId task, const Schema& type);
   Step<> ask_provider(ManagedInstance instance, provider::Provider* provider);
   Step<> take_answer(const ManagedInstance& instance, const PlanOutput& answer, const Refresh& refresh);
+  Step<> report_doubtful_refresh(const ManagedInstance& instance, const PlanOutput& answer);
   void tell_read(const ManagedInstance& instance, const PlanOutput& answer, const Value& before,
                  const Refresh& refresh);
   void update_prior(const ManagedInstance& instance, const PlanOutput& answer, const Value& before);

@@ -59,6 +59,8 @@ std::string_view action_deviation(const Difference& d, const PlannedChange& peer
   const std::string subject = fmt::format("`{}`", d.address);
   if (has_diagnostic(evidence.messages, "warning", "refresh-ignored", subject))
     return "pravoc does not trust a provider with an unknown configuration that reports an object as deleted";
+  if (d.pravoc == "update" && has_diagnostic(evidence.messages, "warning", "refresh-in-doubt", subject))
+    return "pravoc does not let a provider with an unknown configuration hide a change";
   if (d.peer == "delete" && d.pravoc == kNoOp) {
     if (has_diagnostic(evidence.messages, "warning", "destroy-postponed", subject))
       return "a partial plan of pravoc keeps an object on which an omitted object depends";
