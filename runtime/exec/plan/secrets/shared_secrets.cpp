@@ -11,6 +11,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "passes/analysis/config_walk.h"
 #include "runtime/exec/core/instance_table.h"
+#include "runtime/exec/plan/secrets/write_only_arguments.h"
 
 namespace pravo::runtime {
 
@@ -18,20 +19,46 @@ namespace {
 
 constexpr size_t kMostRecipientNotes = 20;
 
-bool generates_secret(std::string_view type) {
-  return type == "tls_private_key" || type.starts_with("random_") || type.ends_with("_random_password");
-}
+// An ephemeral resource whose value goes into an argument that is write-only, or has such attributes.
+struct WriteOnlyInput {
+  NodeIndex source;
+  EphemeralOrigin origin;
+  const SchemaBlock* resource;
+  std::string argument;  // "block.name"
 
-// Providers send a write-only argument again when the argument that counts its versions changes.
-std::vector<Value> write_only_versions(const Value& object) {
-  std::vector<Value> out;
-  object.walk([&](std::span<const PathStep> path, const Value& part) {
-    const std::string_view name = path.empty() ? std::string_view() : path.back().name.view();
-    const bool of_store = name == "version" && path.size() == 2 && path[0].name.view() == "store" && !part.is_null();
-    if (of_store || name.ends_with("_wo_version") || name.ends_with("_wo_revision"))
-      out.push_back(part.without_deep_marks());
-    return true;
-  });
+  bool is_sent_by(const InstanceChange& change) const {
+    if (change.action != Action::Update) return sends(change, {});
+    return std::ranges::any_of(write_only_arguments(*resource, change.after), [&](const WriteOnlyArgument& one) {
+      std::string names;
+      for (const PathStep& step : one.path)
+        if (step.kind == PathStep::Kind::Attribute) names += fmt::format("{}.", step.name.view());
+      return names.starts_with(argument + '.') && sends(change, one);
+    });
+  }
+};
+
+std::vector<WriteOnlyInput> write_only_inputs(NodeIndex resource, Order& order, provider::Registry& providers) {
+  const Program& program = order.modules.program();
+  const uint32_t module = order.graph[resource].module;
+  const ModuleBody& body = order.modules.body(module);
+  const ResourceInfo& info = order.graph.info(resource);
+  const Schema* schema = resource_schema(providers, program, info);
+  std::vector<WriteOnlyInput> out;
+  if (schema == nullptr || !schema->block.any_write_only) return out;
+  const auto visit = [&](InstId object, uint32_t field, const SchemaBlock* block, const std::string& path) {
+    const SchemaAttribute* attribute =
+        block == nullptr ? nullptr : block->attribute(program.text(body.fields(object)[field]));
+    if (attribute == nullptr ||
+        !(attribute->write_only || (attribute->nested != nullptr && attribute->nested->block.any_write_only)))
+      return;
+    for (const NodeIndex source : order.uses.of_value(module, body.operand(object, field))) {
+      const ResourceInfo& opened = order.graph.info(source);
+      out.push_back({source, ephemeral_origin(providers.schema(opened.provider_address), program.text(opened.type)),
+                     &schema->block, path + attribute->name});
+    }
+  };
+  passes::for_each_argument(
+      program, body, body.operand(info.inst, 0), &schema->block, [](InstId /*value*/) { return true; }, visit);
   return out;
 }
 
@@ -56,7 +83,8 @@ std::vector<std::string> keys_along(const InstanceAddress& address) {
 // The instances that get their value from one ephemeral resource.
 class Recipients {
  public:
-  Recipients(const Order& order, NodeIndex source) : order_(order), source_(source) {
+  Recipients(const Order& order, NodeIndex source, EphemeralOrigin origin)
+      : order_(order), source_(source), origin_(origin) {
     const auto is_repeated = [&](uint32_t module, InstId expand) {
       return key_kind(order.modules.body(module), expand) != InstanceKey::Kind::None;
     };
@@ -73,15 +101,19 @@ class Recipients {
     if (keys.size() < levels_) return;
     keys.resize(levels_);
     Group& group = groups_[keys];
-    (rewritten ? group.rewritten : group.kept).push_back(address.to_string());
+    std::vector<std::string>& list = rewritten ? group.rewritten : group.kept;
+    if (list.empty() || list.back() != address.to_string()) list.push_back(address.to_string());
   }
 
   void report(bool is_partial, Diagnostics& diags) const {
     for (const auto& [keys, group] : groups_) {
       if (group.rewritten.empty() || group.kept.empty()) continue;
       auto report = diags.emit(order_.graph.info(source_).range, diag::SecretDiverges, order_.graph.address(source_),
+                               origin_ == EphemeralOrigin::Generated ? "generates" : "may generate",
                                group.rewritten.front(), group.kept.front());
       report.address(group.rewritten.front());
+      if (origin_ == EphemeralOrigin::Unknown)
+        report.note({}, "this is harmless if it returns the same value in every run");
       if (is_partial)
         report.note({}, "each run generates another value, so `-target` and `-exclude` must leave out no recipient");
       for (size_t i = 1; i < std::min(group.kept.size(), kMostRecipientNotes); ++i)
@@ -99,37 +131,19 @@ class Recipients {
 
   const Order& order_;
   NodeIndex source_;
+  EphemeralOrigin origin_;
   size_t levels_ = 0;  // of repetition
   std::map<std::vector<std::string>, Group> groups_;
 };
 
 }  // namespace
 
-bool writes_secret(const InstanceChange& change) {
-  if (change.action != Action::Update) return change.action == Action::Create || is_replace(change.action);
-  const std::vector<Value> versions = write_only_versions(change.after);
-  return versions.empty() || !Value::tuple(versions).equals_raw(Value::tuple(write_only_versions(change.before)));
-}
-
-std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers) {
-  const Program& program = order.modules.program();
-  const uint32_t module = order.graph[resource].module;
-  const ModuleBody& body = order.modules.body(module);
-  const ResourceInfo& info = order.graph.info(resource);
-  const Schema* schema = resource_schema(providers, program, info);
+std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers,
+                                  const InstanceChange* change) {
   std::set<NodeIndex> out;
-  if (schema == nullptr || !schema->block.any_write_only) return out;
-  const auto visit = [&](InstId object, uint32_t field, const SchemaBlock* block, const std::string& /*path*/) {
-    const SchemaAttribute* attribute =
-        block == nullptr ? nullptr : block->attribute(program.text(body.fields(object)[field]));
-    if (attribute == nullptr ||
-        !(attribute->write_only || (attribute->nested != nullptr && attribute->nested->block.any_write_only)))
-      return;
-    for (const NodeIndex source : order.uses.of_value(module, body.operand(object, field)))
-      if (generates_secret(program.text(order.graph.info(source).type))) out.insert(source);
-  };
-  passes::for_each_argument(
-      program, body, body.operand(info.inst, 0), &schema->block, [](InstId /*value*/) { return true; }, visit);
+  for (const WriteOnlyInput& input : write_only_inputs(resource, order, providers))
+    if (input.origin == EphemeralOrigin::Generated && (change == nullptr || input.is_sent_by(*change)))
+      out.insert(input.source);
   return out;
 }
 
@@ -137,28 +151,31 @@ void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry
                               const State* applied) {
   if (plan.mode != PlanMode::Normal || !order.uses.any()) return;
   std::map<NodeIndex, Recipients> by_source;
-  std::map<NodeIndex, std::set<NodeIndex>> generators;
-  const auto add = [&](const InstanceAddress& address, bool rewritten) {
+  std::map<NodeIndex, std::vector<WriteOnlyInput>> inputs;
+  const auto add = [&](const InstanceAddress& address, const InstanceChange* change) {
     const NodeIndex n =
         address.resource.mode == ResourceMode::Managed ? order.graph.find(address.resource.static_text()) : kNoNode;
     if (n == kNoNode) return;
-    if (!generators.contains(n)) generators[n] = generators_of(n, order, providers);
-    for (const NodeIndex source : generators[n])
-      by_source.try_emplace(source, order, source).first->second.add(address, rewritten);
+    if (!inputs.contains(n)) inputs[n] = write_only_inputs(n, order, providers);
+    for (const WriteOnlyInput& input : inputs[n]) {
+      if (input.origin == EphemeralOrigin::Stored) continue;
+      const bool rewritten = change != nullptr && input.is_sent_by(*change) &&
+                             (applied == nullptr || was_applied(*change, *applied, diags));
+      by_source.try_emplace(input.source, order, input.source, input.origin).first->second.add(address, rewritten);
+    }
   };
   std::set<InstanceAddress> planned;
   for (const InstanceChange& change : plan.changes) {
     if (!change.deposed.empty()) continue;
     planned.insert(change.address);
-    if (change.action != Action::Delete && change.action != Action::Forget)
-      add(change.address, writes_secret(change) && (applied == nullptr || was_applied(change, *applied, diags)));
+    if (change.action != Action::Delete && change.action != Action::Forget) add(change.address, &change);
   }
   // What `-target` leaves out keeps its value too.
   for (const StateResource* resource : plan.prior.address_order())
     for (const StateInstance& instance : resource->instances)
       if (const InstanceAddress address{resource->address, instance.key};
           instance.current && !planned.contains(address))
-        add(address, false);
+        add(address, nullptr);
   for (const auto& [source, recipients] : by_source) recipients.report(plan.is_limited(), diags);
 }
 

@@ -6,10 +6,10 @@
 
 namespace pravo::runtime {
 
-// The ephemeral resources that generate the values of a managed resource's write-only arguments.
-std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers);
-// Whether the provider sends those arguments in such a change.
-bool writes_secret(const InstanceChange& change);
+// The ephemeral resources that generate the values of a managed resource's write-only arguments. With `change`, only
+// of the arguments that it sends.
+std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers,
+                                  const InstanceChange* change = nullptr);
 
 // Each run generates another value, and nothing stores it, so the other recipients keep one that no longer matches.
 // After a failed apply, `applied` is its state and `diags` has its errors.

@@ -36,8 +36,8 @@ class RequiredChanges {
         for (const uint32_t named :
              triggering_resources(round.order.modules.body(graph_[block].module), graph_.info(block)))
           by_block_.emplace(graph_.resource(graph_[block].module, named), i);
-      if (block != kNoNode && round.order.uses.any() && writes_secret(changes_[i]))
-        for (const NodeIndex generator : generators_of(block, round.order, round.providers)) {
+      if (block != kNoNode && round.order.uses.any())
+        for (const NodeIndex generator : generators_of(block, round.order, round.providers, &changes_[i])) {
           generators_.emplace(i, generator);
           recipients_.emplace(generator, i);
         }

@@ -94,12 +94,13 @@ void Companions::add_recipients() {
   for (NodeIndex n = 0; order_.uses.any() && n < graph_.size() && graph_[n].is_resource(); ++n)
     if (part_.touches(n) && graph_.info(n).mode == ResourceMode::Managed)
       for (const NodeIndex generator : generators_of(n, order_, providers_)) later.emplace(generator, n);
-  std::set<NodeIndex> now;
+  if (later.empty()) return;
+  std::map<NodeIndex, std::set<NodeIndex>> now;  // by recipient, the generators of what it is sent
   for (const InstanceChange& change : plan_.changes)
-    if (!later.empty() && writes_secret(change)) now.insert(declared_block(graph_, change.address.resource));
-  now.erase(kNoNode);
-  for (const NodeIndex recipient : now) {
-    for (const NodeIndex generator : generators_of(recipient, order_, providers_)) {
+    if (const NodeIndex n = declared_block(graph_, change.address.resource); n != kNoNode)
+      now[n].merge(generators_of(n, order_, providers_, &change));
+  for (const auto& [recipient, generators] : now) {
+    for (const NodeIndex generator : generators) {
       const auto other = later.find(generator);
       if (other == later.end()) continue;
       const std::string secret = graph_.address(generator);

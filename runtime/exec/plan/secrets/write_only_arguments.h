@@ -1,0 +1,31 @@
+// When providers send write-only arguments, and where ephemeral resources get their values. The protocol tells neither,
+// so both follow from the schema (docs/decisions/stale-write-only.md).
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "ir/schema/schema.h"
+#include "runtime/plan/change.h"
+
+namespace pravo::runtime {
+
+struct WriteOnlyArgument {
+  Path path;
+  Path version;  // of the argument whose change sends it again; empty if it has none
+};
+
+// Those of an object, with one entry for each of its nested blocks.
+std::vector<WriteOnlyArgument> write_only_arguments(const SchemaBlock& schema, const Value& object);
+// Without a version argument, each update is taken to send it.
+bool sends(const InstanceChange& change, const WriteOnlyArgument& argument);
+
+enum class EphemeralOrigin : uint8_t {
+  Stored,     // it reads a managed object, and so has the same value in each run
+  Generated,  // it has another value in each run
+  Unknown,
+};
+EphemeralOrigin ephemeral_origin(const ProviderSchema* provider, std::string_view type);
+
+}  // namespace pravo::runtime
