@@ -15,6 +15,7 @@
 #include "runtime/exec/plan/read_planner.h"
 #include "runtime/exec/plan/resource_planner.h"
 #include "runtime/exec/plan/secrets/secret_trace.h"
+#include "runtime/exec/plan/stale_write_only.h"
 #include "runtime/exec/plan/target_checks.h"
 #include "runtime/exec/providers/destroy_providers.h"
 
@@ -226,6 +227,7 @@ void PlanWalk::finish() {
   plan.triggers_planned = actions_ != nullptr;
   if (Adoptions* adoptions = source_.adoptions()) adoptions->finish(plan);
   if (!is_interrupted()) explain_changes(parts_, plan);
+  if (goes_on()) report_stale_write_only(parts_, resources_.known_configs());
   if (!is_interrupted() && !parts_.is_destroy()) found_obstacles_ = obstacles_.finish();
   if (!is_interrupted()) list_deferred_destroys(parts_, coverage_, destroys_, plan.deferrals);
   moves_.note_deferred(plan.deferrals);

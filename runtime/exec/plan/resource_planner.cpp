@@ -225,8 +225,10 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
   Value value = without_stale(with_open_echoes(instance.type.block, change.after), stale);
   with_.builder.add_change(std::move(change));
   PRAVO_AWAIT(with_.walk.finish_instance(instance.task, std::move(value), changes_object));
-  // The values of its configuration stay only for conditions, and for the search for a cause.
-  if (info.expand.valid() && info.conditions.empty() && (is_no_op || instance.record == nullptr))
+  const bool has_write_only = instance.type.block.any_write_only;
+  if (has_write_only && instance.config.is_wholly_known()) known_configs_.insert(instance.address);
+  // The values of its configuration stay only for conditions, and for the searches for a cause and for stale arguments.
+  if (info.expand.valid() && info.conditions.empty() && ((is_no_op && !has_write_only) || instance.record == nullptr))
     with_.interpreter.release_row(*task.module, info.expand, task.row);
   return {};
 }

@@ -22,6 +22,8 @@ class ResourcePlanner {
       : with_(parts), records_(records), orphans_(orphans), places_(places), listeners_(listeners) {}
 
   Step<> plan(TaskId task, const ResourceInfo& info, const Schema& type);
+  // For report_stale_write_only().
+  const std::set<InstanceAddress>& known_configs() const { return known_configs_; }
 
  private:
   // How the object was read.
@@ -49,6 +51,7 @@ class ResourcePlanner {
   const Listeners listeners_;
   Triggers triggers_{with_, records_.coverage};
   const std::set<InstanceAddress> to_replace_{with_.options.replace.begin(), with_.options.replace.end()};
+  std::set<InstanceAddress> known_configs_;
 };
 
 }  // namespace pravo::runtime

@@ -46,16 +46,6 @@ void add_differing_parts(const ValueDifference& whole, std::vector<ValueDifferen
   if (out.size() == first) out.push_back(whole);
 }
 
-// As far as the keys are known.
-Value part_that_is_read(Value value, const ValuePart& part) {
-  for (const std::optional<std::string>& key : part.keys) {
-    if (!key || !is_map_or_object(value)) break;
-    const Value* found = value.find(*key);
-    value = found == nullptr ? Value() : Value(*found);
-  }
-  return value;
-}
-
 // What a value is computed from, apart from constants.
 struct CauseSource {
   std::string label;  // in a list of candidates
@@ -356,29 +346,13 @@ class CauseSearch {
 
   void add_passages(const std::vector<ValueRef>& path, CauseLink& out) const {
     for (const ValueRef user : llvm::reverse(path))
-      if (std::string text = passage(user); !text.empty()) out.steps.push_back({range_of(user), std::move(text)});
+      if (std::string text = passage(program_, user); !text.empty())
+        out.steps.push_back({range_of(user), std::move(text)});
   }
 
   SourceRange range_of(ValueRef value) const {
     const SourceRange range = value.module->body().range(value.inst);
     return range.valid() ? range : changed_.range;
-  }
-
-  // Empty for what has no name.
-  std::string passage(ValueRef value) const {
-    const Inst& inst = value.instruction();
-    const auto named = [&](NameKind kind) {
-      return fmt::format("through `{}`",
-                         in_scope(value.module->path->text(), address_of(program_, kind, NameId(inst.payload))));
-    };
-    if (inst.kind == OpKind::Local) return named(NameKind::Local);
-    if (inst.kind == OpKind::Variable) return named(NameKind::Variable);
-    if (inst.kind == OpKind::Output) return named(NameKind::Output);
-    if (inst.kind == OpKind::ModuleArg)
-      return fmt::format("into argument `{}` of a module", program_.text(NameId(inst.payload)));
-    if (inst.kind == OpKind::Call)
-      return fmt::format("passed through `{}`", written_function_name(program_.text(NameId(inst.payload))));
-    return {};
   }
 
   const PlanParts& with_;
@@ -400,6 +374,31 @@ class CauseSearch {
 
 CauseLink find_value_cause(const PlanParts& parts, const ChangedValue& changed, size_t limit) {
   return CauseSearch(parts, changed, limit).run();
+}
+
+Value part_that_is_read(Value value, const ValuePart& part) {
+  for (const std::optional<std::string>& key : part.keys) {
+    if (!key || !is_map_or_object(value)) break;
+    const Value* found = value.find(*key);
+    value = found == nullptr ? Value() : Value(*found);
+  }
+  return value;
+}
+
+std::string passage(const Program& program, ValueRef value) {
+  const Inst& inst = value.instruction();
+  const auto named = [&](NameKind kind) {
+    return fmt::format("through `{}`",
+                       in_scope(value.module->path->text(), address_of(program, kind, NameId(inst.payload))));
+  };
+  if (inst.kind == OpKind::Local) return named(NameKind::Local);
+  if (inst.kind == OpKind::Variable) return named(NameKind::Variable);
+  if (inst.kind == OpKind::Output) return named(NameKind::Output);
+  if (inst.kind == OpKind::ModuleArg)
+    return fmt::format("into argument `{}` of a module", program.text(NameId(inst.payload)));
+  if (inst.kind == OpKind::Call)
+    return fmt::format("passed through `{}`", written_function_name(program.text(NameId(inst.payload))));
+  return {};
 }
 
 const InstanceChange* find_change(const std::vector<InstanceChange>& changes, const InstanceAddress& address) {

@@ -46,6 +46,11 @@ struct ChangedValue {
 // Looks at about `limit` values.
 CauseLink find_value_cause(const PlanParts& parts, const ChangedValue& changed, size_t limit);
 
+// As far as the keys are known.
+Value part_that_is_read(Value value, const ValuePart& part);
+// The step of a trace for a value that passes another on. Empty for what has no name.
+std::string passage(const Program& program, ValueRef value);
+
 // In a sorted list; null if there is none for the current object.
 const InstanceChange* find_change(const std::vector<InstanceChange>& changes, const InstanceAddress& address);
 // Whether two objects differ in an attribute, or at all if `name` is empty.

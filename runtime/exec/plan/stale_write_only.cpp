@@ -1,0 +1,201 @@
+#include "runtime/exec/plan/stale_write_only.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/runtime.h"
+#include "ir/program/walk.h"
+#include "runtime/exec/core/declared_block.h"
+#include "runtime/exec/core/provider_words.h"
+#include "runtime/exec/plan/causes/value_causes.h"
+#include "runtime/exec/plan/secrets/write_only_arguments.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// From a changed source to its user; empty if there is none.
+using ChangePath = std::vector<TraceStep>;
+
+class ChangedSourceSearch {
+ public:
+  // A value that is known does not come from one that is not, whatever a trace through a loop suggests.
+  ChangedSourceSearch(const PlanParts& parts, bool is_known) : with_(parts), is_known_(is_known) {}
+
+  // `reader` is the data source or the ephemeral resource whose configuration `value` is.
+  ChangePath find(ValueRef value, const ValuePart& part, const ResourceInfo* reader = nullptr) {
+    ChangePath path;
+    ValueTracer tracer(with_.interpreter);
+    tracer.trace(value, part, [&](const ValueTracer::Step& step) {
+      const ResourceInfo* info = resource_of(step.value.module->body(), step.value.inst);
+      if (!path.empty() || info == nullptr) return;
+      path = info->mode == ResourceMode::Managed ? from_object(step, *info, reader) : from_reader(step, *info);
+      for (uint32_t at = step.user; !path.empty() && at != ValueTracer::kNoUser; at = tracer.step(at).user) {
+        const ValueRef user = tracer.step(at).value;
+        if (std::string text = passage(with_.context.program, user); !text.empty())
+          path.push_back({user.module->body().range(user.inst), std::move(text)});
+      }
+    });
+    return path;
+  }
+
+ private:
+  InstanceAddress address_of(ValueRef instance) const {
+    return with_.walk.address(*instance.module, instance.instruction().payload, instance.row);
+  }
+
+  ChangePath from_object(const ValueTracer::Step& step, const ResourceInfo& info, const ResourceInfo* reader) {
+    const InstanceChange* change = find_change(with_.plan.changes, address_of(step.value));
+    if (change == nullptr || change->action == Action::NoOp) return {};
+    ChangePath path = from_difference(step, info, change->before, change->after);
+    return path.empty() && reader != nullptr ? from_contents(*change, info, *reader) : path;
+  }
+
+  ChangePath from_difference(const ValueTracer::Step& step, const ResourceInfo& info, const Value& before,
+                             const Value& after) const {
+    const Value now = part_that_is_read(after, step.part);
+    if ((is_known_ && now.is_unknown()) || !differs_in(part_that_is_read(before, step.part), now, {})) return {};
+    // A key that the schema lacks is computed, and may be a secret.
+    const std::string attribute = step.part.attribute();
+    const bool is_named = with_.walk.schema(info)->block.keys.find(attribute) != KeySet::npos;
+    return {{info.range,
+             fmt::format("{}`{}` {}", is_named ? "`" + attribute + "` of " : "", address_of(step.value).to_string(),
+                         now.is_wholly_known() ? "changes" : "may change")}};
+  }
+
+  // A reader finds something new under the same name if the object is replaced, or gets another secret.
+  ChangePath from_contents(const InstanceChange& change, const ResourceInfo& info, const ResourceInfo& reader) const {
+    if (info.type != reader.type) return {};
+    const SchemaBlock& schema = with_.walk.schema(info)->block;
+    const auto is_raised = [&](const WriteOnlyArgument& one) { return !one.version.empty() && sends(change, one); };
+    const auto is_new_secret = [&](const SchemaAttribute& one) {
+      return one.sensitive && change.after.find(one.name)->is_wholly_known() &&
+             differs_in(change.before, change.after, one.name);
+    };
+    const bool is_rewritten = change.action == Action::Update &&
+                              (std::ranges::any_of(write_only_arguments(schema, change.after), is_raised) ||
+                               std::ranges::any_of(schema.attributes, is_new_secret));
+    if (!is_rewritten && !is_replace(change.action) && change.action != Action::Create) return {};
+    return {{info.range, fmt::format("`{}` is written", change.address.to_string())}};
+  }
+
+  ChangePath from_reader(const ValueTracer::Step& step, const ResourceInfo& info) {
+    const InstanceAddress address = address_of(step.value);
+    if (with_.walk.reads_other_state(info)) return from_other_state(step, info, address);
+    if (!seen_readers_.insert(address).second) return {};
+    ModuleInstance& module = *step.value.module;
+    ChangePath path = find(config_of_instance(module, step.value.instruction().payload, step.value.row), {}, &info);
+    for (const InstId named : info.after)
+      if (const ResourceInfo* object = resource_of(module.body(), named);
+          path.empty() && object != nullptr && object->mode == ResourceMode::Managed)
+        path = from_dependency(address, module, *object, info);
+    if (!path.empty()) path.push_back({info.range, fmt::format("through `{}`", address.to_string())});
+    return path;
+  }
+
+  // `depends_on` names all instances. A repeated reader is taken to read the one with its own key.
+  ChangePath from_dependency(const InstanceAddress& address, ModuleInstance& module, const ResourceInfo& object,
+                             const ResourceInfo& reader) const {
+    const uint32_t resource = module.body().inst(object.inst).payload;
+    if (object.type != reader.type || !with_.instances.has_module(module.index)) return {};
+    for (uint32_t row = 0; row < with_.instances.group(module, resource).rows.size(); ++row) {
+      if (!with_.instances.group(module, resource).rows[row].changed) continue;
+      const InstanceAddress named = with_.walk.address(module, resource, row);
+      const InstanceChange* change = find_change(with_.plan.changes, named);
+      if (change == nullptr || (!named.key.is_none() && !address.key.is_none() && named.key != address.key)) continue;
+      if (ChangePath path = from_contents(*change, object, reader); !path.empty()) return path;
+    }
+    return {};
+  }
+
+  // Another root's output changes only in its plans. Other data sources may have a new result in each run.
+  ChangePath from_other_state(const ValueTracer::Step& step, const ResourceInfo& info,
+                              const InstanceAddress& address) const {
+    const StateInstance* recorded = with_.plan.prior.find(address);
+    const ValueRef read = step.value;
+    if (recorded == nullptr || !recorded->current || find_change(with_.plan.changes, address) != nullptr ||
+        !with_.instances.has_module(read.module->index))
+      return {};
+    const std::vector<Row>& rows = with_.instances.group(*read.module, read.instruction().payload).rows;
+    const Result<Value> earlier = decode_object(*recorded->current, with_.walk.schema(info)->block);
+    return earlier.ok() && read.row < rows.size() ? from_difference(step, info, *earlier, rows[read.row].value)
+                                                  : ChangePath();
+  }
+
+  const PlanParts& with_;
+  const bool is_known_;
+  std::set<InstanceAddress> seen_readers_;
+};
+
+// Without the keys of maps, which may be secret.
+std::string argument_name(const Path& path) {
+  std::string out;
+  for (const PathStep& step : path)
+    if (step.kind == PathStep::Kind::Attribute) out.append(out.empty() ? "" : ".").append(step.name.view());
+  return out;
+}
+
+ValuePart part_at(const Path& path) {
+  ValuePart part;
+  for (const PathStep& step : path)
+    part.keys.emplace_back(step.kind == PathStep::Kind::Index ? std::to_string(step.index)
+                                                              : std::string(step.name.view()));
+  return part;
+}
+
+void check_instance(const PlanParts& with, const InstanceAddress& address, const ResourceInfo& info,
+                    const InstanceObject& record, bool is_known) {
+  const SchemaBlock& schema = with.walk.schema(info)->block;
+  // An instance that `-target` leaves out, or that is deferred, has no change.
+  const InstanceChange* change = find_change(with.plan.changes, address);
+  const Result<Value> object = change != nullptr ? Result<Value>(change->after) : decode_object(record, schema);
+  const ValueRef instance = find_in_walk(with.interpreter, with.graph, address).instance;
+  if (!object.ok() || instance.module == nullptr) return;
+  const ValueRef config = config_of_instance(*instance.module, instance.instruction().payload, instance.row);
+  for (const WriteOnlyArgument& argument : write_only_arguments(schema, *object)) {
+    if (change != nullptr && sends(*change, argument)) continue;
+    const ChangePath path = ChangedSourceSearch(with, is_known).find(config, part_at(argument.path));
+    if (path.empty()) continue;
+    const std::string name = argument_name(argument.path);
+    const SourceRange range =
+        range_of(with.context.program, config.module->body(), config.inst, argument.path, info.range);
+    const std::string remedy = argument.version.empty()
+                                   ? "the object is updated or replaced"
+                                   : fmt::format("`{}` is raised", argument_name(argument.version));
+    auto report = with.diags.emit(range, diag::WriteOnlyStale, name, address.to_string(), remedy, path.front().message);
+    report.address(address.to_string());
+    for (const TraceStep& step : path) report.step(step.range.valid() ? step.range : range, step.message);
+    report.step(range, fmt::format("into the write-only argument `{}`", name));
+    if (change == nullptr) report.note({}, "this plan leaves the object out");
+  }
+}
+
+}  // namespace
+
+void report_stale_write_only(const PlanParts& parts, const std::set<InstanceAddress>& known_configs) {
+  if (parts.plan.mode != PlanMode::Normal) return;
+  bool has_recipients = false;
+  bool has_news =
+      std::ranges::any_of(parts.plan.changes, [](const InstanceChange& one) { return one.action != Action::NoOp; });
+  const auto is_recipient = [&](NodeIndex n) {
+    const ResourceInfo& info = parts.graph.info(n);
+    const Schema* schema = info.mode == ResourceMode::Managed ? parts.walk.schema(info) : nullptr;
+    return schema != nullptr && schema->block.any_write_only && !info.ignore_all_changes &&
+           parts.graph.involves_resources(parts.graph.needs_of(n));
+  };
+  for (NodeIndex n = 0; n < parts.graph.size() && parts.graph[n].is_resource(); ++n) {
+    has_recipients |= is_recipient(n);
+    has_news |= parts.walk.reads_other_state(parts.graph.info(n));
+  }
+  if (!has_recipients || !has_news) return;
+  for (const StateResource* resource : parts.plan.prior.address_order()) {
+    const NodeIndex n = declared_block(parts.graph, resource->address);
+    if (n == kNoNode || !is_recipient(n)) continue;
+    for (const StateInstance& instance : resource->instances)
+      if (const InstanceAddress address{resource->address, instance.key}; instance.current)
+        check_instance(parts, address, parts.graph.info(n), *instance.current, known_configs.contains(address));
+  }
+}
+
+}  // namespace pravo::runtime

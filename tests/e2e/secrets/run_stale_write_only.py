@@ -1,0 +1,150 @@
+#!/usr/bin/env python3
+# ctest-labels: core terraform
+"""A plan warns if one of its changes reaches a write-only argument that is not sent again, and is quiet otherwise."""
+import json
+import unittest
+
+import servers
+from project_case import ProjectCase, block, needs
+
+DATABASES = """
+variable "host" { default = "one" }
+variable "revision" { default = 1 }
+resource "terraform_data" "db" {
+  for_each         = { a = var.host, b = "fixed" }
+  input            = { host = each.value, port = "5432" }
+  triggers_replace = each.value
+}
+"""
+MODULE = 'variable "in" {}\noutput "out" { value = var.in }\n'
+# NAME stands for a new name, and VALUE for the source: (declarations, expression).
+ROUTES = [
+    ("", "VALUE"), ("", '"postgres://${VALUE}/app"'), ("", "jsonencode({ host = VALUE })"),
+    ("", '{ used = VALUE, unused = terraform_data.db["a"].id }.used'),
+    ("", 'var.revision > 0 ? VALUE : terraform_data.db["a"].id'), ("", 'join(",", [for x in [VALUE] : upper(x)])'),
+    ("locals { NAME = VALUE }\n", "local.NAME"),
+    (block('module "NAME"', 'source = "./pass"', "in = VALUE"), "module.NAME.out"),
+    ('ephemeral "safe_secret" "NAME" { name = VALUE }\n', "ephemeral.safe_secret.NAME.value"),
+    ('data "safe_lookup" "NAME" { query = VALUE }\n', "data.safe_lookup.NAME.answer"),
+]
+SOURCES = {'terraform_data.db["a"].output.host': True, 'terraform_data.db["a"].input.host': True,
+           'terraform_data.db["a"].input.port': False, 'terraform_data.db["b"].output.host': False}
+SPECIFICATION = """package estate
+import "pravo.dev/providers/hashicorp/safe"
+import "pravo.dev/providers/hashicorp/lease"
+$safe: safe.#Provider
+$lease: lease.#Provider
+db: $lease.#Resource.lease_object & {name: "%s"}
+login: $safe.#Resource.safe_item & {secret_wo: "host=\\(db.id)", secret_wo_version: %d}
+"""
+HOST = 'terraform_data.db["a"].output.host'
+
+
+def item(name, value, *more):
+    return block(f'resource "safe_item" "{name}"', *more, f"secret_wo = {value}", "secret_wo_version = var.revision")
+
+
+class WarningCase(ProjectCase):
+    def start(self, files):
+        self.write(files)
+        self.pravoc("init")
+        self.apply()
+
+    def warnings(self, *options, code="write-only-stale"):
+        """By address."""
+        lines = map(json.loads, self.out("plan", "-json", *options).splitlines())
+        found = [line["diagnostic"] for line in lines if line.get("diagnostic", {}).get("code") == code]
+        return {one["address"]: one["summary"] for one in found}
+
+
+class Routes(WarningCase):
+    plugins = {"safe": "PRAVOC_PROVIDER", "lease": "PRAVOC_PROVIDER"}
+
+    def test_each_source_on_each_route(self):
+        text, stale = DATABASES, set()
+        for i, (declarations, expression) in enumerate(ROUTES):
+            for j, (source, changes) in enumerate(SOURCES.items()):
+                text += (declarations + item("NAME", expression)).replace("NAME", f"r{i}s{j}").replace("VALUE", source)
+                stale |= {f"safe_item.r{i}s{j}"} if changes else set()
+        self.start({"main.tf": text, "pass/main.tf": MODULE})
+        self.assertEqual(self.warnings(), {})
+        self.assertEqual(set(self.warnings("-var=host=two")), stale)
+        self.assertEqual(self.warnings("-var=host=two", "-var=revision=2"), {})
+        self.assertEqual(self.warnings("-var=host=two", "-destroy"), {})
+
+    def test_only_the_instance_that_reads_the_change(self):
+        values = {"each": "each.value.output.host", "key": "terraform_data.db[lower(each.key)].input.host",
+                  "loop": "{ for k, db in terraform_data.db : k => db.output.host }[each.key]"}
+        self.start(DATABASES + "".join(item(*pair, "for_each = terraform_data.db") for pair in values.items()))
+        self.assertEqual(set(self.warnings("-var=host=two")), {f'safe_item.{name}["a"]' for name in values})
+
+    def test_every_view_names_the_version(self):
+        self.start(DATABASES + f"locals {{ url = {HOST} }}\n" + item("login", "local.url", "label = var.host"))
+        message = "`secret_wo` of `safe_item.login` keeps its old value unless `secret_wo_version` is raised"
+        self.says("plan -var=host=two -out=saved", message, "through `local.url`")
+        self.says("show saved", message)
+        for page in ("-markdown", "-html"):
+            self.says(f"show {page} saved", "[write-only-stale]")
+        self.says("plan -var=host=two -incremental", message)
+        self.says("plan -var=host=two -target=terraform_data.db", message, "leaves the object out")
+
+    def test_a_nested_argument_without_a_version(self):
+        self.start(DATABASES + block('resource "safe_item" "login"', block("entry", f"key_wo = {HOST}")))
+        self.says("plan -var=host=two", "`entry.key_wo` of `safe_item.login`", "is updated or replaced")
+        self.assertEqual(self.warnings("-var=host=two", "-replace=safe_item.login"), {})
+
+    def test_the_output_of_another_root(self):
+        self.write("db/main.tf", DATABASES + f'output "host" {{ value = {HOST} }}\noutput "port" {{ value = 1 }}\n')
+        self.apply(cwd="db")
+        self.start(DATABASES + block('data "terraform_remote_state" "db"', 'backend = "local"',
+                                     'config = { path = "db/terraform.tfstate" }')
+                   + "".join(item(name, f"data.terraform_remote_state.db.outputs.{name}") for name in ("host", "port")))
+        self.assertEqual(self.warnings(), {})
+        self.apply("-var=host=two", cwd="db")
+        self.assertEqual(set(self.warnings()), {"safe_item.host"})
+
+    def test_a_specification(self):
+        self.start({"main.cue": SPECIFICATION % ("one", 1)})
+        for host, version, warns in (("one", 1, False), ("two", 1, True), ("two", 2, False)):
+            self.write("main.cue", SPECIFICATION % (host, version))
+            self.assertEqual("[write-only-stale]" in self.says("plan"), warns)
+
+    def test_a_generator_of_any_type(self):
+        command = block('ephemeral "local_command" "new"', 'command = "date"')
+        self.start(DATABASES + command + "".join(item(name, "ephemeral.local_command.new.stdout") for name in "xy"))
+        self.assertEqual(self.warnings(code="secret-diverges"), {})
+        self.assertIn("may generate", self.warnings("-replace=safe_item.x", code="secret-diverges")["safe_item.x"])
+
+
+@needs("vault")
+class InVault(WarningCase):
+    providers = ("vault",)
+
+    def setUp(self):
+        super().setUp()
+        self.vault = self.enterContext(servers.Vault())
+        self.environment |= self.vault.variables()
+
+    @staticmethod
+    def secret(name, value, version="1"):
+        return block(f'resource "vault_kv_secret_v2" "{name}"', 'mount = "secret"', f'name = "{name}"',
+                     f"data_json_wo = jsonencode({{ host = {value} }})", f"data_json_wo_version = {version}")
+
+    def test_raising_the_version_sends_the_new_host(self):
+        self.start(DATABASES + self.secret("login", HOST, "var.revision"))
+        for revision, stored in ((1, "one"), (2, "two")):
+            output = self.says(f"apply -auto-approve -var=host=two -var=revision={revision}")
+            self.assertEqual("`data_json_wo_version` is raised" in output, revision == 1)
+            self.assertEqual(self.vault.call("GET", "secret/data/login")["data"]["data"], {"host": stored})
+
+    def test_a_secret_that_is_read_back(self):
+        for link in ('name = vault_kv_secret_v2.store.name', 'name = "store"\ndepends_on = [vault_kv_secret_v2.store]'):
+            self.start(DATABASES + self.secret("store", "var.host", "var.revision")
+                       + block('ephemeral "vault_kv_secret_v2" "store"', 'mount = "secret"', link)
+                       + "".join(self.secret(name, "ephemeral.vault_kv_secret_v2.store.data.host") for name in "xy"))
+            self.assertEqual(set(self.warnings("-var=revision=2")), {"vault_kv_secret_v2.x", "vault_kv_secret_v2.y"})
+            self.assertEqual(self.warnings("-replace=vault_kv_secret_v2.x", code="secret-diverges"), {})
+
+
+if __name__ == "__main__":
+    unittest.main()
