@@ -155,6 +155,10 @@ bool show_and_save(Run& run, const RunRequest& request, runtime::Plan& plan) {
   const bool accepted = run.satisfies_policies(plan);
   const bool saves = accepted && !request.out.empty();
   if (!request.out.empty()) record_findings(run, plan);
+  if (run.host().wants_lifetimes && has_ephemerals(run.context().program) && plan.applyable()) {
+    std::string lines = runtime::lifetimes_text(runtime::applying_graph(run.context(), run.providers(), plan));
+    if (!lines.empty()) run.host().listener.lifetimes(lines);
+  }
   Diagnostics of_saving;
   // A special file may be the stream that the plan is printed to.
   side_by_side(
@@ -164,10 +168,6 @@ bool show_and_save(Run& run, const RunRequest& request, runtime::Plan& plan) {
       [&] {
         if (saves) save_plan(run, plan, request.out, of_saving);
       });
-  if (run.host().wants_lifetimes && has_ephemerals(run.context().program) && plan.applyable()) {
-    std::string lines = runtime::lifetimes_text(runtime::applying_graph(run.context(), run.providers(), plan));
-    if (!lines.empty()) run.host().listener.lifetimes(lines);
-  }
   // Reviewers get a comment from it, and no release applies an errored plan.
   plan.errored |= !accepted;
   if (!accepted && !request.out.empty()) save_plan(run, plan, request.out, of_saving);

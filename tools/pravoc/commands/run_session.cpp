@@ -38,6 +38,11 @@ bool ask_for_approval(Session& session, const runtime::Plan& plan) {
   std::string where = workspace == "default" ? "" : fmt::format(" in workspace \"{}\"", printable(workspace));
   if (!plan.environment.empty()) where = fmt::format(" in environment \"{}\"", printable(plan.environment));
   auto ask = [&] {
+    // Outputs and warnings may have pushed the plan's own counts off the screen. Tools look for one line with "Plan:".
+    if (const runtime::PlanCounts counts = runtime::count_changes(plan);
+        counts.add + counts.change + counts.destroy > 0)
+      session.out().write(
+          fmt::format("\nChanges: {} to add, {} to change, {} to destroy.", counts.add, counts.change, counts.destroy));
     // Wrappers wait for Terraform's prompt.
     if (stands_in_for() != Dialect::NotChosen)
       return session.out().write(
@@ -56,7 +61,7 @@ bool ask_for_approval(Session& session, const runtime::Plan& plan) {
 
 RunSession::RunSession(Session& session, const RunOptions& options, bool only_plans)
     : ui(make_run_ui(session, options, only_plans)), host(*ui, process_host(session)) {
-  host.wants_lifetimes = !options.json;
+  host.wants_lifetimes = !options.json && !session.display.summary && !session.display.concise;
   host.judged_marks = session.judged_marks;
   // A saved plan has its values, and names the ephemeral ones that it needs again.
   host.ask = variable_asker(session, options.input && !options.json && options.plan_file.empty());

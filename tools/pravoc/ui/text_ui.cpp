@@ -308,7 +308,8 @@ void TextUi::planned(const runtime::Plan& plan) {
 }
 
 void TextUi::lifetimes(std::string_view lines) {
-  session_.out().write(fmt::format("\nEphemeral resources opened during apply (never stored):\n{}", lines));
+  end();
+  session_.out().write(fmt::format("\nEphemeral resources opened during apply (never stored):\n{}\n", lines));
 }
 
 void TextUi::partly_planned(const runtime::Plan& plan) {
