@@ -257,14 +257,14 @@ void TextUi::tick() {
   write_refreshed();
   if (int count = interrupts_.take(); count > 0) {
     live_.clear();
-    session_.err().write(
-        "\n" +
-        session_.err().wrap(count == 1
-                                ? "Interrupted: starting no new operations, stopping provisioner commands and waiting "
-                                  "for running operations. Interrupt again to ask providers to stop."
-                                : "Interrupted again: asking providers to stop. Interrupt once more to exit "
-                                  "immediately; the next `pravoc apply` recovers completed changes from the journal.") +
-        "\n");
+    const std::string_view text =
+        count > 1 ? "Interrupted again: asking providers to stop. Interrupt once more to exit immediately; the next "
+                    "`pravoc apply` recovers completed changes from the journal."
+        : process_signals().terminating->load()
+            ? "Interrupted: starting no new operations, and asking providers and provisioner commands to stop."
+            : "Interrupted: starting no new operations, stopping provisioner commands and waiting for running "
+              "operations. Interrupt again to ask providers to stop.";
+    session_.err().write("\n" + session_.err().wrap(text) + "\n");
   }
   if (session_.display.concise) return;
   if (live_.possible()) return redraw(true);
