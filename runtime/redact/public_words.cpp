@@ -50,6 +50,19 @@ bool is_ordinary_word(std::string_view word) {
   return word.size() <= kLongestWords;
 }
 
+// A tunnel's address is ephemeral, and shares its start with that of every other local server.
+bool is_in_loopback_address(std::string_view text, SecretMatch match) {
+  const llvm::StringRef matched = matched_text(text, match);
+  constexpr llvm::StringLiteral kLoopback = "127.0.0.1";
+  if (!matched.contains(kLoopback)) return false;
+  auto [scheme, port] = matched.split(kLoopback);
+  // Two ports may start with the same digits.
+  const bool is_other_port = port.consume_front(":") && port.ltrim("0123456789").empty() && match.end < text.size() &&
+                             llvm::isDigit(text[match.end]);
+  return (port.empty() || is_other_port) &&
+         (std::string_view("http://").ends_with(scheme) || std::string_view("https://").ends_with(scheme));
+}
+
 }  // namespace
 
 bool is_common_word(std::string_view word) {
@@ -59,6 +72,7 @@ bool is_common_word(std::string_view word) {
 }
 
 bool is_in_ordinary_words(std::string_view text, SecretMatch match) {
+  if (is_in_loopback_address(text, match)) return true;
   constexpr std::string_view kPunctuation = " \n\t\"'`:,.;()[]{}=_-";
   // A whole secret is found in a word by chance only if it is as short as `app`.
   const size_t most_letters = match.may_be_whole ? 4 : 7;

@@ -28,6 +28,14 @@ TEST_CASE("secrets are found whole and in pieces") {
   CHECK(filtered("hunter2", {}) == "hunter2");
 }
 
+TEST_CASE("the address of a tunnel hides no other local server") {
+  const std::vector<std::string_view> tunnel{"127.0.0.1:41234", "127.0.0.1", "http://127.0.0.1:41234"};
+  for (const std::string other : {"GET http://127.0.0.1:8200/v1", "dial 127.0.0.1:41000: refused", "on 127.0.0.1."})
+    CHECK(filtered(other, tunnel) == other);
+  CHECK(filtered("GET http://127.0.0.1:41234/v1", tunnel) == "GET */v1");
+  CHECK(filtered("at me:hunter2@127.0.0.1", {"me:hunter2@127.0.0.1"}) == "at *");
+}
+
 TEST_CASE("secrets are found in their encoded forms") {
   const std::string_view secret = "s3cr\"t/\n+\u00e9 word";
   // JSON, as Go and Python write it
