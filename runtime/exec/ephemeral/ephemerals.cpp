@@ -9,6 +9,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/schema/builtin_schemas.h"
+#include "runtime/builtin/terraform/tunnel_settings.h"
 #include "runtime/exec/conditions/conditions.h"
 #include "runtime/mocks/test_doubles.h"
 #include "runtime/plan/object_parts.h"
@@ -359,7 +360,8 @@ void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& co
   if (!output.result.is_null())
     value = with_schema_marks(type.block, with_sensitive_of(output.result, config)).with_marks(MarkSet::Ephemeral);
   const Value told = with_private_marks(type.block, config);
-  opening->secret = without_open_parts(value, told);
+  opening->secret = r.provider_address == kBuiltinProvider ? builtin::tunnel_secrets(told, output.result)
+                                                           : without_open_parts(value, told);
   with_.reporter.secrets().add(opening->secret);
   with_.reporter.secrets().add_notes(output.private_data);
   explicit_bzero(output.private_data.data(), output.private_data.size());
