@@ -50,7 +50,8 @@ include(PravoUnitTests)
 # pravo_unit_test(TEST PROGRAM LIBRARY LABELS SOURCE...)
 function(pravo_unit_test name program library labels)
   pravo_test_program(${program} ${library} ${ARGN})
-  pravo_test(${name} "${labels}" 300 $<TARGET_FILE:${program}>)
+  # The limit only ends a hang. The tests of the front end take about a minute, and a busy machine multiplies that.
+  pravo_test(${name} "${labels}" 1200 $<TARGET_FILE:${program}>)
 endfunction()
 
 get_property(units GLOBAL PROPERTY PRAVO_UNIT_TESTS)
