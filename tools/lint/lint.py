@@ -53,7 +53,7 @@ def commands(files: list[str], node_packages: pathlib.Path) -> Iterator[Command]
         yield ["mypy", "--strict", "--follow-imports=skip", "--ignore-missing-imports", "--scripts-are-modules",
                f"--cache-dir={os.devnull}", *(path for path in typed if os.path.dirname(path) == folder)]
     if shell := written_in("shell"):
-        yield ["shellcheck", *shell]
+        yield ["shellcheck", "--external-sources", *shell]
     yield from javascript.commands(written_in("javascript"), node_packages)
 
 
