@@ -309,18 +309,21 @@ resource "fake_object" "stuck" {
 
 
 def interrupts(directory):
+    # With a terminal no call is cancelled, and there are too many objects to finish before the signal arrives.
     path = fresh(directory, "interrupts")
-    process = start(path, *APPLY, "-parallelism=4", delay=200)
+    process = start(path, *APPLY, "-parallelism=4", "-var=n=2000", delay=200, stdin=os.openpty()[1])
+    read_until(process.stdout, ": Creating")
     wait_until(lambda: existing(path))
     process.send_signal(signal.SIGINT)
     answer = end(process)
     expect("one interrupt", answer.returncode == 1 and "run-interrupted" in answer.stderr
-           and existing(path) == recorded(path) and 0 < len(existing(path)) < 40
+           and existing(path) == recorded(path) and 0 < len(existing(path)) < 2000
            and not (path / "terraform.tfstate.journal").exists(), answer)
 
     path = fresh(directory, "stuck", STUCK)
     # Without a terminal, the first SIGINT already stops the providers.
     process = start(path, *APPLY, stdin=os.openpty()[1])
+    read_until(process.stdout, "fake_object.stuck: Creating")
     wait_until(lambda: len(existing(path)) == 40)
     process.send_signal(signal.SIGINT)
     read_until(process.stderr, "Interrupted:")
