@@ -9,10 +9,16 @@ namespace {
 constexpr int kTerminalColumns = 80;
 constexpr int kTerminalRows = 40;
 constexpr std::chrono::seconds kFirstEofPause{1};
+// With `MaxSessions 1`, sshd refuses a channel until it has cleaned up after the previous one.
+constexpr int kMaxOpenAttempts = 4;
 
 class Execution {
  public:
   Execution(Session& session, const Command& command) : session_(session), command_(command), channel_(session) {}
+
+  Status open() {
+    return request("open a session", [this] { return libssh().ssh_channel_open_session(channel_.get()); });
+  }
 
   CommandResult run() {
     if (Status failure = start()) return {failure};
@@ -47,8 +53,6 @@ class Execution {
 
   Status start() {
     ssh_channel handle = channel_.get();
-    if (Status failure = request("open a session", [&] { return libssh().ssh_channel_open_session(handle); }))
-      return failure;
     if (command_.in_terminal) {
       Status failure = request("allocate a terminal", [&] {
         return libssh().ssh_channel_request_pty_size(handle, "xterm", kTerminalColumns, kTerminalRows);
@@ -93,6 +97,13 @@ class Execution {
 
 }  // namespace
 
-CommandResult execute(Session& session, const Command& command) { return Execution(session, command).run(); }
+CommandResult execute(Session& session, const Command& command) {
+  for (int attempt = 1;; ++attempt) {
+    Execution execution(session, command);
+    const Status failure = execution.open();
+    if (!failure) return execution.run();
+    if (failure->kind != Failure::Kind::Permanent || attempt == kMaxOpenAttempts) return {failure};
+  }
+}
 
 }  // namespace pravo::ssh

@@ -101,6 +101,11 @@ class Provisioners(SshCase):
         self.both("sleep 16").finish()
         self.assertLess(self.relay.longest_silence, 10)
 
+    def test_a_server_with_one_session_at_a_time(self):
+        self.sshd = self.new_server("MaxSessions 1")
+        self.relay.target, self.relay.delay = self.sshd.port, 0.02
+        self.assertNotIn("not removed", self.both("true").finish())
+
     def test_a_lost_connection_fails_the_script(self):
         apply = self.both("echo started; sleep 100")
         apply.wait_for("started", 2)
