@@ -59,7 +59,7 @@ class Connector {
       std::unique_ptr<Session> session;
       started_ = Clock::now();
       result = open_transport(target, bastion, session);
-      if (!result) result = shake_hands(*session, target, check_);
+      if (!result) result = shake_hands(*session, target, [this] { return check_handshake(); });
       if (!result) result = authenticate(*session, credentials, identity, check_);
       if (!result) out = std::move(session);
       if (!result || result->kind != Kind::Rejected) break;
@@ -93,11 +93,19 @@ class Connector {
 
   Status check() {
     const Clock::time_point now = Clock::now();
-    if (options_.is_cancelled() || now >= std::max(deadline_, started_ + kMinAttempt))
-      return Failure{Kind::Network, "the server does not answer"};
+    if (options_.is_cancelled() || now >= std::max(deadline_, started_ + kMinAttempt)) return no_answer();
     if (now - started_ >= kMinAttempt / 2) tell("Waiting for the server to answer...");
     return {};
   }
+
+  // A load balancer may accept a connection that it never passes on. A server that is only slow gets longer next time.
+  Status check_handshake() {
+    if (Clock::now() - started_ < handshake_limit_) return check();
+    handshake_limit_ *= 2;
+    return no_answer();
+  }
+
+  static Failure no_answer() { return {Kind::Network, "the server does not answer"}; }
 
   void tell(const std::string& line) {
     if (told_.insert(line).second) options_.progress(line);
@@ -107,6 +115,7 @@ class Connector {
   const Clock::time_point deadline_ = Clock::now() + options_.timeout;
   const std::function<Status()> check_ = [this] { return check(); };
   Clock::time_point started_;  // of the current connection
+  std::chrono::seconds handshake_limit_ = kMinAttempt;
   std::set<std::string> told_;
 };
 

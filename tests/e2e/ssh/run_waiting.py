@@ -39,6 +39,14 @@ class Tunnels(SshCase):
         self.assertNotIn("authentication", output)
         self.assertEqual(self.relay.accepted, 1)
 
+    def test_a_connection_that_is_never_answered_is_replaced(self):
+        self.relay.flows.clear()
+        apply = self.tunnel(timeout='"1h"', keepalive_timeout='"1h"')
+        wait_until(lambda: self.relay.links, "it connects")
+        self.relay.drop()
+        self.relay.flows.set()
+        self.assertTrue(self.reaches(apply))
+
     def test_an_interrupt_ends_the_wait(self):
         self.relay.flows.clear()
         apply = self.tunnel(timeout='"1h"', keepalive_timeout='"1h"')
