@@ -18,6 +18,8 @@ class ProvisionerOutput {
  public:
   virtual ~ProvisionerOutput() = default;
   virtual void line(std::string_view text) = 0;
+  // A line that quotes neither the configuration nor a command's output, and so is never hidden.
+  virtual void status(std::string_view text) { line(text); }
 };
 
 struct ProvisionerCall {

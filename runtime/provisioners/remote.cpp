@@ -143,7 +143,7 @@ ProvisionerResult Remote::connect() {
   const ssh::ConnectOptions options{.timeout = timeout.value_or(ssh::kDefaultTimeout),
                                     .retries_login = true,
                                     .is_cancelled = is_interrupted_,
-                                    .progress = [this](const std::string& line) { output_.line(line); }};
+                                    .progress = [this](const std::string& line) { output_.status(line); }};
   if (const ssh::Status failure =
           ssh::connect(machine, bastion.address.host.empty() ? nullptr : &bastion, options, session_))
     return result_of(*failure);

@@ -34,7 +34,7 @@ class Connector {
         return failure;
       if (Clock::now() >= deadline_)
         return Failure{failure->kind, "timed out while connecting: " + failure->text,
-                       "to wait longer, increase `timeout`"};
+                       failure->help.empty() ? "to wait longer, increase `timeout`" : failure->help};
       tell(
           fmt::format("Connection failed, retrying for up to {}: {}", format_seconds(options_.timeout), failure->text));
       last = std::move(failure);

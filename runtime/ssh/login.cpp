@@ -41,7 +41,8 @@ Status set_options(Session& session, const Target& target, const std::vector<Key
 
 Failure wrong_host_key() {
   return {Failure::Kind::Permanent,
-          "the host key does not match the expected one; the connection may have been intercepted"};
+          "the host key does not match the expected one; the connection may have been intercepted",
+          "if the machine was replaced, configure its new host key"};
 }
 
 Status check_known_hosts(Session& session, HostTrust trust) {
@@ -73,6 +74,17 @@ int answer_prompts(ssh_session session, const std::string& password, int& rounds
     for (int i = 0; i < libssh().ssh_userauth_kbdint_getnprompts(session); ++i)
       libssh().ssh_userauth_kbdint_setanswer(session, static_cast<unsigned>(i), password.c_str());
   }
+}
+
+// A server does not say why it rejects a login.
+std::string advice_after_rejection(const Credentials& credentials) {
+  if (!credentials.certificate.empty())
+    return "check the certificate's key, principals and validity with `ssh-keygen -L -f FILE`";
+  const char* agent = std::getenv("SSH_AUTH_SOCK");
+  if (credentials.agent && credentials.private_key.empty() && credentials.password.empty() &&
+      (agent == nullptr || *agent == '\0'))
+    return "no SSH agent was asked, because SSH_AUTH_SOCK is not set";
+  return "check the user name and the credentials; the server's log has the reason";
 }
 
 }  // namespace
@@ -132,7 +144,8 @@ Status authenticate(Session& session, const Credentials& credentials, const Key&
     return {};
   }
   return Failure{Failure::Kind::Rejected,
-                 "authentication failed: the host accepted no configured key, agent identity or password"};
+                 "authentication failed: the host accepted no configured key, agent identity or password",
+                 advice_after_rejection(credentials)};
 }
 
 }  // namespace pravo::ssh

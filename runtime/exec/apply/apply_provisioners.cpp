@@ -45,14 +45,16 @@ class Provisioners::OutputQueue : public ProvisionerOutput {
 
   void line(std::string_view text) override {
     if (hidden_ && std::exchange(told_, true)) return;
+    status(hidden_ ? "(output hidden because the provisioner's configuration contains sensitive or ephemeral values)"
+                   : text);
+  }
+
+  void status(std::string_view text) override {
     // One that puts out faster than anyone can read is slowed down by nobody, so something has to give.
     constexpr size_t kMostWaiting = 100'000;
     std::lock_guard lock(owner_.output_mutex_);
     if (owner_.output_.size() >= kMostWaiting) return;
-    owner_.output_.push_back(
-        {address_, provisioner_,
-         hidden_ ? "(output hidden because the provisioner's configuration contains sensitive or ephemeral values)"
-                 : std::string(text)});
+    owner_.output_.push_back({address_, provisioner_, std::string(text)});
   }
 
  private:

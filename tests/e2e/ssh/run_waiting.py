@@ -31,6 +31,9 @@ class Tunnels(SshCase):
         self.assertIn("authentication failed", self.tunnel().finish(1))
         self.assertEqual(self.relay.accepted, 1)
 
+    def test_a_missing_agent_is_named(self):
+        self.assertIn("SSH_AUTH_SOCK is not set", self.tunnel(auth_methods="[{ agent = true }]").finish(1))
+
     def test_a_silent_server_is_no_wrong_key(self):
         self.relay.flows.clear()
         methods = '[{ password = "one" }, { password = "two" }, { agent = true }]'
@@ -113,6 +116,12 @@ class Provisioners(SshCase):
         self.sshd = self.new_server("MaxSessions 1")
         self.relay.target, self.relay.delay = self.sshd.port, 0.02
         self.assertNotIn("not removed", self.both("true").finish())
+
+    def test_a_secret_script_does_not_hide_the_wait(self):
+        self.relay.refusals = 1
+        output = self.apply(self.machine("direct", '${sensitive("echo hunter2")}', False)).finish()
+        self.assertIn("Connection failed, retrying", output)
+        self.assertNotIn("hunter2", output)
 
     def test_a_lost_connection_fails_the_script(self):
         apply = self.both("echo started; sleep 100")
