@@ -158,6 +158,7 @@ DataOutput read_data(provider::Provider& provider, const DataInput& input);
 
 struct OpenOutput {
   bool failed = false;
+  bool is_postponed = false;  // to the apply, which changes a dependency first
   provider::Messages messages;
   Value result;
   // Whether there is something to close: also after a failure, where the provider opened it before we refused it.

@@ -44,6 +44,8 @@ OpenOutput open_ephemeral(provider::Provider& provider, const DataInput& input, 
       provider.open_ephemeral({.type = input.type, .config = input.config, .opening = &context});
   out.failed = provider::has_errors(response.messages);
   append(out.messages, std::move(response.messages));
+  out.is_postponed = !out.failed && response.deferred && context.follows_change && !context.is_apply;
+  if (out.is_postponed) return out;
   if (out.failed || refuse_deferral(out.messages, response.deferred)) {
     out.failed = true;
     return out;

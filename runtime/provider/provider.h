@@ -54,7 +54,7 @@ struct Deferred {
 // What the run knows when it opens an ephemeral resource. The plugin protocol has no field for it.
 struct OpenContext {
   bool is_apply = false;
-  bool follows_change = false;             // this apply changes one of its dependencies
+  bool follows_change = false;             // this run changes one of its dependencies
   const std::atomic<int>* stop = nullptr;  // above 0 after an interrupt
   // Shows a line of progress. Any thread may call it until the resource is closed.
   std::function<void(std::string)> progress = [](const std::string&) {};

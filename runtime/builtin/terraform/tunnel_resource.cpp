@@ -65,12 +65,20 @@ provider::OpenResponse TunnelResource::open(const Value& config, const provider:
   }
   const ssh::ConnectOptions options{
       .timeout = settings.timeout.value_or(context.is_apply ? ssh::kDefaultTimeout : kPlanTimeout),
-      .retries_login = context.follows_change,
+      .retries_login = context.is_apply && context.follows_change,
       .is_cancelled = [stop = context.stop] { return stop != nullptr && stop->load() > 0; },
       .progress = context.progress};
   auto tunnel = std::make_unique<ssh::Tunnel>(settings.target, std::move(forwards), options);
   if (const ssh::Status failure = tunnel->open()) {
     out.messages.push_back(connection_error(settings.target.address, *failure));
+    // The apply may create the bastion at a known address, or open the firewall before it.
+    if (!context.is_apply && context.follows_change && failure->kind == ssh::Failure::Kind::Network) {
+      out.messages.back().severity = Severity::Warning;
+      out.messages.back().detail =
+          "the apply tries again, after it has changed what the tunnel depends on; if it also destroys objects behind "
+          "the tunnel, first apply those dependencies with `-target`";
+      out.deferred.emplace();
+    }
     return out;
   }
   const Type type = config.find("tcp_to_remote")->type().element();

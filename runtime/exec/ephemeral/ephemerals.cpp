@@ -370,7 +370,8 @@ void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& co
   const bool errors = with_.reporter.report(output.messages, body, body.operand(r.inst, 0), r.range, where.to_string(),
                                             secrets, false, {}, [&] { return age_notes(provider_of(e), e.task); });
   const bool good = !errors && !output.failed;
-  with_.reporter.ended(where, {}, Observer::Operation::Open, {}, opening->since, good);
+  with_.reporter.ended(where, {}, Observer::Operation::Open, {}, opening->since, good && !output.is_postponed);
+  if (output.is_postponed && with_.context.observer != nullptr) with_.context.observer->deferred(where);
   const bool has_lease = opening->lease.has_value();
   if (has_lease && with_.context.left_behind != nullptr)
     opening->noted = with_.context.left_behind->opened(where.to_string());
@@ -379,7 +380,9 @@ void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& co
   if (e.reopened != kNoEvent) return finish_reopening(e, has_lease ? opening : nullptr, good ? value : Value());
   if (has_lease) e.opening = opening;
   lifetimes_.opened(index, has_lease);
-  if (!good || (!e.use.recorded && !with_.steps.holds_postconditions(e.task, value)))
+  if (output.is_postponed)
+    finish(e, not_read_yet(type.block, config));
+  else if (!good || (!e.use.recorded && !with_.steps.holds_postconditions(e.task, value)))
     fail(e);
   else
     finish(e, std::move(value));

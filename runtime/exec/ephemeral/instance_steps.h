@@ -30,7 +30,7 @@ class InstanceSteps {
   virtual std::vector<DiagnosticNote> provider_notes(ProviderUse use, std::optional<TaskId> task) = 0;
   // Whether a plan leaves an ephemeral instance to the apply, since something that it depends on changes first.
   virtual Step<bool> opens_at_apply(TaskId /*task*/) { return false; }
-  // Whether an apply creates or updates something that the task's instance depends on.
+  // Whether the run creates or updates something that the task's instance depends on.
   virtual bool follows_change(TaskId /*task*/) { return false; }
   // With `value` as `self`, which nothing else can read before.
   virtual bool holds_postconditions(TaskId task, const Value& value) = 0;

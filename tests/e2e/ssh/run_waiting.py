@@ -26,6 +26,15 @@ class Tunnels(SshCase):
         self.assertTrue(self.reaches(apply))
         self.assertNotRegex(apply.finish(), "warning|Renew")
 
+    def test_a_plan_needs_no_new_bastion_at_a_fixed_address(self):
+        self.relay = self.enterContext(Relay(self.sshd.port, listens=False))
+        user = 'resource "terraform_data" "user" { depends_on = [ephemeral.terraform_ssh_tunnels.main] }\n'
+        self.assertIn("Planning failed", self.apply(BASTION + self.block() + user).finish(1))
+        apply = self.apply(BASTION + self.block(depends_on="[terraform_data.bastion]") + user)
+        apply.wait_for("retrying for up to 5m0s")
+        self.relay.listen()
+        self.assertIn("the apply tries again", apply.finish())
+
     def test_an_old_bastion_gets_one_wrong_login(self):
         (self.sshd.path / "authorized").write_text("")
         self.assertIn("authentication failed", self.tunnel().finish(1))
