@@ -366,12 +366,15 @@ PlanOutput plan_with_unknown_provider(provider::Provider& provider, PlanInput in
   PlanOutput of_record = plan_object(provider, input);
   if (read.current.is_null() || is_replace(as_read.action)) {
     of_record.refresh_ignored = read.current.is_null() || !is_replace(of_record.action);
-    return of_record.refresh_ignored ? of_record : as_read;
+  } else if (!of_record.failed && of_record.action != Action::NoOp) {
+    of_record.refresh_hid_change =
+        as_read.action != of_record.action || hides_change(read.recorded, read.current, of_record.planned);
   }
-  if (of_record.failed || of_record.action == Action::NoOp) return as_read;
-  of_record.refresh_hid_change =
-      as_read.action != of_record.action || hides_change(read.recorded, read.current, of_record.planned);
-  return of_record.refresh_hid_change ? of_record : as_read;
+  if (of_record.refresh_ignored || of_record.refresh_hid_change) return of_record;
+  if (!input.address_unknown || !input.import.empty() || of_record.failed) return as_read;
+  // Other objects must not get the ids of another server.
+  of_record.distrusted = read.current;
+  return of_record;
 }
 
 }  // namespace

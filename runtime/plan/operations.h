@@ -85,6 +85,7 @@ struct PlanInput {
   bool only_reads_changes = false;         // refresh only if the record shows a change
   bool only_reads = false;                 // nothing is validated or planned
   bool provider_unknown = false;           // its configuration has unknown values, so it may reach another server
+  bool address_unknown = false;            // among them is more than tags and credentials
 };
 
 struct PlanOutput {
@@ -93,6 +94,7 @@ struct PlanOutput {
   bool is_deferred = false;         // it has failed, but the provider expects a later plan to succeed
   bool refresh_ignored = false;     // because of `provider_unknown`
   bool refresh_hid_change = false;  // likewise, so this is the plan of the record
+  Value distrusted;  // the answer that differs from the record, if `address_unknown` keeps it out of the plan
   provider::Messages messages;
   RefreshOutput refreshed;
   ImportKey import;  // of the input

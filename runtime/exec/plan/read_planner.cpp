@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
 #include "runtime/builtin/terraform/other_states.h"
+#include "runtime/exec/plan/causes/value_causes.h"
 #include "runtime/exec/plan/planned_outputs.h"
 #include "runtime/exec/plan/quirks.h"
 #include "runtime/exec/plan/target_checks.h"
@@ -170,6 +172,10 @@ void ReadPlanner::ask_provider(TaskId id, provider::Provider& provider, const Va
       read.value = value;
       incremental_->remember({id, where, type, record, config}, with_.walk.provider_of(id), value ? &read : nullptr);
     }
+    // A deferred read could replace the dependents of an earlier result, or leave a `for_each` unknown.
+    if (value && !info.in_check && with_.walk.has_unknown_address(with_.walk.provider_of(id)) &&
+        differs_in(recorded_data(where, type).value_or(Value()), *value, {}))
+      with_.diags.emit(info.range, diag::ReadInDoubt, where.to_string()).address(where.to_string());
     if (value || fallback) return finish_data(id, value ? *value : *fallback);
     // What a check reads may come to be there by what the apply makes.
     if (info.in_check)

@@ -126,6 +126,8 @@ Step<> ResourcePlanner::report_doubtful_refresh(const ManagedInstance& instance,
     return Halt::Failed;
   } else if (answer.refresh_hid_change) {
     report(diag::RefreshInDoubt, "the answer would hide a change, so the plan uses the state");
+  } else if (!answer.distrusted.is_null() && !same_but_for_unset(read.recorded, answer.distrusted)) {
+    report(diag::RefreshInDoubt, "the plan uses the state");
   } else if (!read.current.is_null() && !same_but_for_unset(read.recorded, read.current)) {
     report(diag::RefreshInDoubt, "the plan uses that answer");
   }

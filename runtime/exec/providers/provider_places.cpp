@@ -64,6 +64,11 @@ std::string locating_variables(std::string_view provider, const Environment& env
 
 void ProviderPlaces::configured(ConfigIndex index, const SchemaBlock& schema, const Value& config) {
   if (const auto [entry, added] = entries_.try_emplace(index); added) {
+    config.walk([&](std::span<const PathStep> path, const Value& part) {
+      if (!path.empty() && varies_between_runs(path.back().name.view())) return false;
+      if (part.is_unknown()) unknown_addresses_.insert(index);
+      return true;
+    });
     entry->second.settings = locating_settings(schema, config);
     entry->second.has_account = context_.test == nullptr && config.is_wholly_known() &&
                                 tells_account(context_.order->configs[index].address, config);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 
 #include "runtime/exec/core/run_context.h"
@@ -16,6 +17,8 @@ class ProviderPlaces {
   ProviderPlaces(const RunContext& context, Scheduler& scheduler) : context_(context), scheduler_(scheduler) {}
 
   void configured(ConfigIndex index, const SchemaBlock& schema, const Value& config);
+  // Whether an unknown setting may select the server, as tags do not.
+  bool has_unknown_address(ConfigIndex index) const { return unknown_addresses_.contains(index); }
   // Null: the task runs again when the provider has named its account.
   const ProviderPlace* await(TaskId task, ConfigIndex index, provider::Provider& provider);
 
@@ -30,6 +33,7 @@ class ProviderPlaces {
   const RunContext& context_;
   Scheduler& scheduler_;
   std::map<ConfigIndex, Entry> entries_;
+  std::set<ConfigIndex> unknown_addresses_;
 };
 
 }  // namespace pravo::runtime

@@ -20,30 +20,56 @@ resource "vault_policy" "app" {
   policy = var.rules
 }
 """
+COPIES = """
+resource "vault_auth_backend" "login" { type = "userpass" }
+data "vault_auth_backend" "token" {
+  path       = "token"
+  depends_on = [%s]
+}
+resource "vault_policy" "copies" {
+  name   = "copies"
+  policy = "# ${vault_auth_backend.login.accessor} ${data.vault_auth_backend.token.accessor}"
+}
+"""
 POLICY = "sys/policies/acl/app"
+REPLACE = "-replace=terraform_data.bastion"
 
 
 class ReplacedBastion(ProjectCase):
     providers = ("vault",)
 
-    def test_staging_has_the_edit_already(self):
-        production, staging = self.enterContext(servers.Vault()), servers.Vault()
-        staging.token = production.token
-        self.environment |= self.enterContext(staging).variables()
+    def setUp(self):
+        super().setUp()
+        self.production, self.staging = self.enterContext(servers.Vault()), servers.Vault()
+        self.staging.token = self.production.token
+        self.environment |= self.enterContext(self.staging).variables()
         sshd = Server(self.home)
         self.addCleanup(sshd.stop)
-        self.write(CONFIGURATION % sshd.port + tunnel_block(sshd, 0, {"vault": production.address.split(":")[1]},
+        self.write(CONFIGURATION % sshd.port + tunnel_block(sshd, 0, {"vault": self.production.address.split(":")[1]},
                                                             server="terraform_data.bastion.output"))
         self.pravoc("init")
         self.apply()
-        replace = "-replace=terraform_data.bastion"
-        staging.call("PUT", POLICY, {"policy": "# wide"})
-        self.assertNotIn("warning", self.pravoc("plan", replace).stderr)
-        staging.call("PUT", POLICY, {"policy": "# narrow"})
-        self.assertIn("[refresh-in-doubt]", self.apply(replace, "-var=rules=# narrow").stderr)
-        self.assertEqual(production.call("GET", POLICY)["data"]["policy"], "# narrow")
+        self.staging.call("PUT", POLICY, {"policy": "# wide"})
+
+    def test_staging_has_the_edit_already(self):
+        self.assertNotIn("warning", self.pravoc("plan", REPLACE).stderr)
+        self.staging.call("PUT", POLICY, {"policy": "# narrow"})
+        self.assertIn("[refresh-in-doubt]", self.apply(REPLACE, "-var=rules=# narrow").stderr)
+        self.assertEqual(self.production.call("GET", POLICY)["data"]["policy"], "# narrow")
         self.assertRegex(self.out("destroy", "-auto-approve"),
                          "(?s)app: Destruction complete.*main: Closing complete.*bastion: Destroying")
+
+    def test_no_id_of_staging_gets_into_production(self):
+        path = "sys/policies/acl/copies"
+        self.write("copies.tf", COPIES % "")
+        self.assertNotIn("in-doubt", self.apply().stderr)
+        copies = self.production.call("GET", path)["data"]
+        self.staging.call("POST", "sys/auth/userpass", {"type": "userpass"})
+        self.staging.call("PUT", path, {"policy": "# of staging"})
+        self.assertIn("[read-in-doubt]", self.pravoc("plan", REPLACE).stderr)
+        self.write("copies.tf", COPIES % "terraform_data.bastion")
+        self.assertNotIn("[read-in-doubt]", self.apply(REPLACE).stderr)
+        self.assertEqual(self.production.call("GET", path)["data"], copies)
 
 
 if __name__ == "__main__":
