@@ -80,7 +80,10 @@ std::vector<DiagnosticNote> Ephemerals::age_notes(ProviderUse use, std::optional
     const NodeIndex user = pinning_user(e.use.node);
     would_reopen |= user == kNoNode;
     if (applying_ && has_limit && user != kNoNode && user != e.use.node)
-      text += fmt::format("; it is not opened again, because `{}` uses it too", order_.graph.address(user));
+      text += fmt::format(
+          "; it is not opened again, because `{}` uses its block too, or has it in `depends_on`: give the provider a "
+          "block of its own",
+          order_.graph.address(user));
     notes.push_back({{}, std::move(text)});
   }
   if (applying_ && !has_limit && would_reopen)

@@ -108,7 +108,7 @@ class MaxAge(LeaseCase):
 
     def test_a_value_that_a_resource_uses_stays(self):
         self.prepare(two_users("touch leases/objects/last") + thing("copy", "token_wo = local.main.token"))
-        self.assertIn("not opened again, because `lease_object.copy` uses it too", self.applied(AT_ONCE, code=1))
+        self.assertIn("not opened again, because `lease_object.copy` uses its block", self.applied(AT_ONCE, code=1))
         self.assertEqual(len(self.log("open")), 1)
 
     def test_a_failed_reopening_stops_its_users(self):
