@@ -9,6 +9,7 @@
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/exec/plan/causes/value_causes.h"
+#include "runtime/exec/plan/secrets/left_out_values.h"
 #include "runtime/exec/plan/secrets/write_only_arguments.h"
 
 namespace pravo::runtime {
@@ -21,12 +22,14 @@ using ChangePath = std::vector<TraceStep>;
 class ChangedSourceSearch {
  public:
   // A value that is known does not come from one that is not, whatever a trace through a loop suggests.
-  ChangedSourceSearch(const PlanParts& parts, bool is_known) : with_(parts), is_known_(is_known) {}
+  ChangedSourceSearch(const PlanParts& parts, Interpreter& interpreter, bool is_known)
+      : with_(parts), interpreter_(interpreter), is_known_(is_known) {}
 
   // `reader` is the data source or the ephemeral resource whose configuration `value` is.
   ChangePath find(ValueRef value, const ValuePart& part, const ResourceInfo* reader = nullptr) {
     ChangePath path;
-    ValueTracer tracer(with_.interpreter);
+    if (&interpreter_ != &with_.interpreter) interpreter_.evaluate(*value.module, value.inst, value.row);
+    ValueTracer tracer(interpreter_);
     tracer.trace(value, part, [&](const ValueTracer::Step& step) {
       const ResourceInfo* info = resource_of(step.value.module->body(), step.value.inst);
       if (!path.empty() || info == nullptr) return;
@@ -42,7 +45,7 @@ class ChangedSourceSearch {
 
  private:
   InstanceAddress address_of(ValueRef instance) const {
-    return with_.walk.address(*instance.module, instance.instruction().payload, instance.row);
+    return instance_address(interpreter_, *instance.module, instance.instruction().payload, instance.row);
   }
 
   ChangePath from_object(const ValueTracer::Step& step, const ResourceInfo& info, const ResourceInfo* reader) {
@@ -89,21 +92,21 @@ class ChangedSourceSearch {
     for (const InstId named : info.after)
       if (const ResourceInfo* object = resource_of(module.body(), named);
           path.empty() && object != nullptr && object->mode == ResourceMode::Managed)
-        path = from_dependency(address, module, *object, info);
+        path = from_dependency(address, *object, info);
     if (!path.empty()) path.push_back({info.range, fmt::format("through `{}`", address.to_string())});
     return path;
   }
 
   // `depends_on` names all instances. A repeated reader is taken to read the one with its own key.
-  ChangePath from_dependency(const InstanceAddress& address, ModuleInstance& module, const ResourceInfo& object,
+  ChangePath from_dependency(const InstanceAddress& address, const ResourceInfo& object,
                              const ResourceInfo& reader) const {
-    const uint32_t resource = module.body().inst(object.inst).payload;
-    if (object.type != reader.type || !with_.instances.has_module(module.index)) return {};
-    for (uint32_t row = 0; row < with_.instances.group(module, resource).rows.size(); ++row) {
-      if (!with_.instances.group(module, resource).rows[row].changed) continue;
-      const InstanceAddress named = with_.walk.address(module, resource, row);
-      const InstanceChange* change = find_change(with_.plan.changes, named);
-      if (change == nullptr || (!named.key.is_none() && !address.key.is_none() && named.key != address.key)) continue;
+    if (object.type != reader.type) return {};
+    InstanceAddress named{address.resource, InstanceKey::none()};
+    named.resource.mode = ResourceMode::Managed;
+    named.resource.name = with_.context.program.text(object.name);
+    for (auto change = std::ranges::lower_bound(with_.plan.changes, named, {}, &InstanceChange::address);
+         change != with_.plan.changes.end() && change->address.resource == named.resource; ++change) {
+      if (!change->address.key.is_none() && !address.key.is_none() && change->address.key != address.key) continue;
       if (ChangePath path = from_contents(*change, object, reader); !path.empty()) return path;
     }
     return {};
@@ -113,17 +116,19 @@ class ChangedSourceSearch {
   ChangePath from_other_state(const ValueTracer::Step& step, const ResourceInfo& info,
                               const InstanceAddress& address) const {
     const StateInstance* recorded = with_.plan.prior.find(address);
-    const ValueRef read = step.value;
+    const ValueRef read = find_in_walk(with_.interpreter, with_.graph, address).instance;
     if (recorded == nullptr || !recorded->current || find_change(with_.plan.changes, address) != nullptr ||
-        !with_.instances.has_module(read.module->index))
+        read.module == nullptr || !with_.instances.has_module(read.module->index))
       return {};
     const std::vector<Row>& rows = with_.instances.group(*read.module, read.instruction().payload).rows;
     const Result<Value> earlier = decode_object(*recorded->current, with_.walk.schema(info)->block);
-    return earlier.ok() && read.row < rows.size() ? from_difference(step, info, *earlier, rows[read.row].value)
-                                                  : ChangePath();
+    return earlier.ok() && read.row < rows.size() && !rows[read.row].value.is_null()
+               ? from_difference(step, info, *earlier, rows[read.row].value)
+               : ChangePath();
   }
 
   const PlanParts& with_;
+  Interpreter& interpreter_;
   const bool is_known_;
   std::set<InstanceAddress> seen_readers_;
 };
@@ -144,26 +149,43 @@ ValuePart part_at(const Path& path) {
   return part;
 }
 
-void check_instance(const PlanParts& with, const InstanceAddress& address, const ResourceInfo& info,
-                    const InstanceObject& record, bool is_known) {
-  const SchemaBlock& schema = with.walk.schema(info)->block;
+class StaleCheck {
+ public:
+  explicit StaleCheck(const PlanParts& parts) : with_(parts) {}
+  void check(const InstanceAddress& address, const ResourceInfo& info, const InstanceObject& record, bool is_known);
+
+ private:
+  const PlanParts& with_;
+  std::optional<LeftOutValues> left_out_;
+};
+
+void StaleCheck::check(const InstanceAddress& address, const ResourceInfo& info, const InstanceObject& record,
+                       bool is_known) {
+  const SchemaBlock& schema = with_.walk.schema(info)->block;
   // An instance that `-target` leaves out, or that is deferred, has no change.
-  const InstanceChange* change = find_change(with.plan.changes, address);
+  const InstanceChange* change = find_change(with_.plan.changes, address);
+  if (change == nullptr && !left_out_) left_out_.emplace(with_);
+  Interpreter& interpreter = change != nullptr ? with_.interpreter : left_out_->interpreter();
   const Result<Value> object = change != nullptr ? Result<Value>(change->after) : decode_object(record, schema);
-  const ValueRef instance = find_in_walk(with.interpreter, with.graph, address).instance;
+  const ValueRef instance = find_in_walk(interpreter, with_.graph, address).instance;
   if (!object.ok() || instance.module == nullptr) return;
   const ValueRef config = config_of_instance(*instance.module, instance.instruction().payload, instance.row);
+  if (change == nullptr) {
+    const Evaluated evaluated = interpreter.evaluate(*config.module, config.inst, config.row);
+    is_known = evaluated.ready() && evaluated.value.is_wholly_known();
+  }
   for (const WriteOnlyArgument& argument : write_only_arguments(schema, *object)) {
     if (change != nullptr && sends(*change, argument)) continue;
-    const ChangePath path = ChangedSourceSearch(with, is_known).find(config, part_at(argument.path));
+    const ChangePath path = ChangedSourceSearch(with_, interpreter, is_known).find(config, part_at(argument.path));
     if (path.empty()) continue;
     const std::string name = argument_name(argument.path);
     const SourceRange range =
-        range_of(with.context.program, config.module->body(), config.inst, argument.path, info.range);
+        range_of(with_.context.program, config.module->body(), config.inst, argument.path, info.range);
     const std::string remedy = argument.version.empty()
                                    ? "the object is updated or replaced"
                                    : fmt::format("`{}` is raised", argument_name(argument.version));
-    auto report = with.diags.emit(range, diag::WriteOnlyStale, name, address.to_string(), remedy, path.front().message);
+    auto report =
+        with_.diags.emit(range, diag::WriteOnlyStale, name, address.to_string(), remedy, path.front().message);
     report.address(address.to_string());
     for (const TraceStep& step : path) report.step(step.range.valid() ? step.range : range, step.message);
     report.step(range, fmt::format("into the write-only argument `{}`", name));
@@ -189,12 +211,13 @@ void report_stale_write_only(const PlanParts& parts, const std::set<InstanceAddr
     has_news |= parts.walk.reads_other_state(parts.graph.info(n));
   }
   if (!has_recipients || !has_news) return;
+  StaleCheck stale(parts);
   for (const StateResource* resource : parts.plan.prior.address_order()) {
     const NodeIndex n = declared_block(parts.graph, resource->address);
     if (n == kNoNode || !is_recipient(n)) continue;
     for (const StateInstance& instance : resource->instances)
       if (const InstanceAddress address{resource->address, instance.key}; instance.current)
-        check_instance(parts, address, parts.graph.info(n), *instance.current, known_configs.contains(address));
+        stale.check(address, parts.graph.info(n), *instance.current, known_configs.contains(address));
   }
 }
 

@@ -69,6 +69,7 @@ class Routes(WarningCase):
         self.start({"main.tf": text, "pass/main.tf": MODULE})
         self.assertEqual(self.warnings(), {})
         self.assertEqual(set(self.warnings("-var=host=two")), stale)
+        self.assertEqual(set(self.warnings("-var=host=two", "-target=terraform_data.db")), stale)
         self.assertEqual(self.warnings("-var=host=two", "-var=revision=2"), {})
         self.assertEqual(self.warnings("-var=host=two", "-destroy"), {})
 
@@ -77,6 +78,12 @@ class Routes(WarningCase):
                   "loop": "{ for k, db in terraform_data.db : k => db.output.host }[each.key]"}
         self.start(DATABASES + "".join(item(*pair, "for_each = terraform_data.db") for pair in values.items()))
         self.assertEqual(set(self.warnings("-var=host=two")), {f'safe_item.{name}["a"]' for name in values})
+
+    def test_a_module_that_the_plan_leaves_out(self):
+        call = block('module "m"', 'source = "./m"', "for_each = terraform_data.db", "in = each.value.output.host")
+        self.start({"main.tf": DATABASES + call, "m/main.tf": DATABASES + MODULE + item("login", "var.in")})
+        self.assertEqual(set(self.warnings("-var=host=two", "-target=terraform_data.db")),
+                         {'module.m["a"].safe_item.login'})
 
     def test_every_view_names_the_version(self):
         self.start(DATABASES + f"locals {{ url = {HOST} }}\n" + item("login", "local.url", "label = var.host"))

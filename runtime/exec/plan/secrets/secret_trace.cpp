@@ -10,6 +10,7 @@
 #include "ir/program/walk.h"
 #include "ir/value/with_elements.h"
 #include "runtime/exec/core/value_tracer.h"
+#include "runtime/exec/plan/secrets/left_out_values.h"
 #include "runtime/exec/plan/secrets/remote_secrets.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
@@ -17,17 +18,6 @@
 namespace pravo::runtime {
 
 namespace {
-
-// A pipe cannot be read twice.
-class RegularFilesHost : public WorldHost {
- public:
-  using WorldHost::WorldHost;
-  Result<bool> read_file(std::string_view path, TakePart take) override {
-    if (const Result<FileKind> kind = file_kind(path); kind.ok() && *kind == FileKind::Other)
-      return fail(EvalErrorKind::Limit, "it is not a regular file");
-    return WorldHost::read_file(path, take);
-  }
-};
 
 // An argument as it bears on the `planned` attribute, which may be null.
 Value argument_to_publish(const Value& argument, const Value* planned) {
