@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -60,12 +61,14 @@ class ValueTracer {
   // Calls `visit` for each source: a constant, a root variable, a call that is not pure, or an instance of a resource
   // of any mode. What an earlier trace has followed to its end is left out. `visit` must not start another trace.
   void trace(ValueRef value, ValuePart part, llvm::function_ref<void(const Step&)> visit);
-  // Valid during a visit.
+  // Valid until the next trace.
   const Step& step(uint32_t index) const { return steps_[index]; }
+  std::span<const Step> steps() const { return steps_; }
   // Whether the last trace may have missed sources.
   bool reached_limit() const { return steps_.size() >= limit_; }
   // Nothing where the value is not at hand, as inside a loop.
   std::optional<Value> peek(ValueRef value, unsigned depth = 0);
+  std::optional<std::string> key_text(ValueRef key);
 
  private:
   using Seen = std::set<std::tuple<uint32_t, uint32_t, uint32_t, std::string>>;  // module, instruction, row and part
@@ -73,7 +76,6 @@ class ValueTracer {
   void add(ValueRef value, ValuePart part);
   void add_operands(ValueRef value, uint32_t first = 0);
   void add_rows(ValueRef base, const std::optional<std::string>& key, const ValuePart& part);
-  std::optional<std::string> key_text(ValueRef key);
   bool follow(const Step& step);
   bool follow_variable(const Step& step);
   void follow_elements(const Step& step);

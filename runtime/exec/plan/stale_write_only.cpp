@@ -10,6 +10,7 @@
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/exec/plan/causes/value_causes.h"
 #include "runtime/exec/plan/secrets/left_out_values.h"
+#include "runtime/exec/plan/secrets/removed_instances.h"
 #include "runtime/exec/plan/secrets/write_only_arguments.h"
 
 namespace pravo::runtime {
@@ -22,24 +23,32 @@ using ChangePath = std::vector<TraceStep>;
 class ChangedSourceSearch {
  public:
   // A value that is known does not come from one that is not, whatever a trace through a loop suggests.
-  ChangedSourceSearch(const PlanParts& parts, Interpreter& interpreter, bool is_known)
-      : with_(parts), interpreter_(interpreter), is_known_(is_known) {}
+  ChangedSourceSearch(const PlanParts& parts, Interpreter& interpreter, const RemovedInstances& removed, bool is_known)
+      : with_(parts), interpreter_(interpreter), removed_(removed), is_known_(is_known) {}
 
   // `reader` is the data source or the ephemeral resource whose configuration `value` is.
   ChangePath find(ValueRef value, const ValuePart& part, const ResourceInfo* reader = nullptr) {
     ChangePath path;
     if (&interpreter_ != &with_.interpreter) interpreter_.evaluate(*value.module, value.inst, value.row);
     ValueTracer tracer(interpreter_);
+    uint32_t at = ValueTracer::kNoUser;
     tracer.trace(value, part, [&](const ValueTracer::Step& step) {
       const ResourceInfo* info = resource_of(step.value.module->body(), step.value.inst);
       if (!path.empty() || info == nullptr) return;
       path = info->mode == ResourceMode::Managed ? from_object(step, *info, reader) : from_reader(step, *info);
-      for (uint32_t at = step.user; !path.empty() && at != ValueTracer::kNoUser; at = tracer.step(at).user) {
-        const ValueRef user = tracer.step(at).value;
-        if (std::string text = passage(with_.context.program, user); !text.empty())
-          path.push_back({user.module->body().range(user.inst), std::move(text)});
-      }
+      at = step.user;
     });
+    for (const ValueTracer::Step& step : tracer.steps())
+      if (const InstanceAddress* gone = path.empty() ? removed_.read_by(tracer, step) : nullptr) {
+        path = {
+            {step.value.module->body().range(step.value.inst), fmt::format("`{}` is destroyed", gone->to_string())}};
+        at = step.user;
+      }
+    for (; !path.empty() && at != ValueTracer::kNoUser; at = tracer.step(at).user) {
+      const ValueRef user = tracer.step(at).value;
+      if (std::string text = passage(with_.context.program, user); !text.empty())
+        path.push_back({user.module->body().range(user.inst), std::move(text)});
+    }
     return path;
   }
 
@@ -129,6 +138,7 @@ class ChangedSourceSearch {
 
   const PlanParts& with_;
   Interpreter& interpreter_;
+  const RemovedInstances& removed_;
   const bool is_known_;
   std::set<InstanceAddress> seen_readers_;
 };
@@ -156,6 +166,7 @@ class StaleCheck {
 
  private:
   const PlanParts& with_;
+  const RemovedInstances removed_{with_};
   std::optional<LeftOutValues> left_out_;
 };
 
@@ -176,7 +187,8 @@ void StaleCheck::check(const InstanceAddress& address, const ResourceInfo& info,
   }
   for (const WriteOnlyArgument& argument : write_only_arguments(schema, *object)) {
     if (change != nullptr && sends(*change, argument)) continue;
-    const ChangePath path = ChangedSourceSearch(with_, interpreter, is_known).find(config, part_at(argument.path));
+    const ChangePath path =
+        ChangedSourceSearch(with_, interpreter, removed_, is_known).find(config, part_at(argument.path));
     if (path.empty()) continue;
     const std::string name = argument_name(argument.path);
     const SourceRange range =

@@ -85,6 +85,20 @@ class Routes(WarningCase):
         self.assertEqual(set(self.warnings("-var=host=two", "-target=terraform_data.db")),
                          {'module.m["a"].safe_item.login'})
 
+    def test_a_removed_instance(self):
+        text = (DATABASES + 'variable "n" { default = 2 }\n'
+                + block('resource "terraform_data" "c"', "count = var.n")
+                + block('resource "terraform_data" "e"', 'for_each = toset(slice(["a", "b"], 0, var.n))')
+                + block('module "m"', 'source = "./m"', "count = var.n"))
+        stale = ["terraform_data.c[*].id", "[for e in terraform_data.e : e.id]", "module.m[*].host",
+                 'try(terraform_data.c[1].id, "")', "keys(terraform_data.e)", "length(terraform_data.c)"]
+        same = ["terraform_data.c[0].id", "each.key", "each.value.id", "module.m[0].host",
+                "{ for k, e in terraform_data.e : k => e.id }[each.key]", "(terraform_data.c[*].id)[0]"]
+        text += "".join(item(f"i{i}", f"jsonencode({value})", "for_each = terraform_data.e")
+                        for i, value in enumerate(stale + same))
+        self.start({"main.tf": text, "m/main.tf": DATABASES + f'output "host" {{ value = {HOST} }}\n'})
+        self.assertEqual(set(self.warnings("-var=n=1")), {f'safe_item.i{i}["a"]' for i in range(len(stale))})
+
     def test_every_view_names_the_version(self):
         self.start(DATABASES + f"locals {{ url = {HOST} }}\n" + item("login", "local.url", "label = var.host"))
         message = "`secret_wo` of `safe_item.login` keeps its old value unless `secret_wo_version` is raised"
