@@ -136,6 +136,14 @@ class Routes(WarningCase):
         self.assertEqual(self.warnings(code="secret-diverges"), {})
         self.assertIn("may generate", self.warnings("-replace=safe_item.x", code="secret-diverges")["safe_item.x"])
 
+    def test_a_single_recipient_of_a_repeated_generator(self):
+        self.start(DATABASES + block('ephemeral "random_password" "p"', "count = 2", "length = 20")
+                   + item("each", "ephemeral.random_password.p[count.index].result", "count = 2")
+                   + item("one", "ephemeral.random_password.p[0].result"))
+        for replaced, warns in ((["one"], True), (["each[0]", "each[1]"], True), (["each[1]"], False)):
+            options = [f"-replace=safe_item.{name}" for name in replaced]
+            self.assertEqual(bool(self.warnings(*options, code="secret-diverges")), warns)
+
 
 @needs("vault")
 class InVault(WarningCase):

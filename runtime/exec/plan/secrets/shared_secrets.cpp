@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
 
 #include "ir/diagnostics/runtime.h"
 #include "passes/analysis/config_walk.h"
@@ -98,14 +99,21 @@ class Recipients {
   // A repeated source is taken to give each instance the secret with its own keys, as `ephemeral.x[each.key]` does.
   void add(const InstanceAddress& address, bool rewritten) {
     std::vector<std::string> keys = keys_along(address);
-    if (keys.size() < levels_) return;
+    const bool has_keys = keys.size() >= levels_;
     keys.resize(levels_);
-    Group& group = groups_[keys];
+    Group& group = has_keys ? groups_[keys] : unkeyed_;
     std::vector<std::string>& list = rewritten ? group.rewritten : group.kept;
     if (list.empty() || list.back() != address.to_string()) list.push_back(address.to_string());
   }
 
-  void report(bool is_partial, Diagnostics& diags) const {
+  void report(bool is_partial, Diagnostics& diags) {
+    // It does not matter which instance a recipient without keys reads, if it differs from a recipient of each.
+    const auto all_have = [&](auto list) {
+      return !groups_.empty() &&
+             std::ranges::none_of(groups_, [&](const auto& one) { return (one.second.*list).empty(); });
+    };
+    if (all_have(&Group::kept)) llvm::append_range(groups_.begin()->second.rewritten, unkeyed_.rewritten);
+    if (all_have(&Group::rewritten)) llvm::append_range(groups_.begin()->second.kept, unkeyed_.kept);
     for (const auto& [keys, group] : groups_) {
       if (group.rewritten.empty() || group.kept.empty()) continue;
       auto report = diags.emit(order_.graph.info(source_).range, diag::SecretDiverges, order_.graph.address(source_),
@@ -134,6 +142,7 @@ class Recipients {
   EphemeralOrigin origin_;
   size_t levels_ = 0;  // of repetition
   std::map<std::vector<std::string>, Group> groups_;
+  Group unkeyed_;
 };
 
 }  // namespace
@@ -176,7 +185,7 @@ void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry
       if (const InstanceAddress address{resource->address, instance.key};
           instance.current && !planned.contains(address))
         add(address, nullptr);
-  for (const auto& [source, recipients] : by_source) recipients.report(plan.is_limited(), diags);
+  for (auto& [source, recipients] : by_source) recipients.report(plan.is_limited(), diags);
 }
 
 }  // namespace pravo::runtime
