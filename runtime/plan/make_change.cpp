@@ -23,8 +23,9 @@ InstanceChange make_change(const ResourceInfo& info, const Schema& type, const I
   change.replace_paths = answer.replace_paths;
   change.planned_private = answer.planned_private;
   change.schema_version = type.version;
-  // An ephemeral value that opens at apply has no marks yet. An update for those would fire `replace_triggered_by`.
-  if (change.action == Action::NoOp && block.any_write_only && !config.is_wholly_known() &&
+  // The mark of a value that is not stored is worth no update. An ephemeral value has none in Terraform's state, nor
+  // while its opening is postponed.
+  if (change.action == Action::NoOp && block.any_write_only &&
       without_write_only(block, before).equals_raw(without_write_only(block, change.after)))
     change.after = before;
   // What is sensitive now and was not (or the other way round) is recorded, though nothing else happens.

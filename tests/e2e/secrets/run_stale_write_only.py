@@ -166,6 +166,11 @@ class InVault(WarningCase):
             self.assertEqual("`data_json_wo_version` is raised" in output, revision == 1)
             self.assertEqual(self.vault.call("GET", "secret/data/login")["data"]["data"], {"host": stored})
 
+    def test_the_mark_of_a_write_only_value_is_no_change(self):
+        self.start(self.secret("login", '"plain"'))
+        self.write(self.secret("login", 'sensitive("plain")'))
+        self.says("plan", "No changes")
+
     def test_a_secret_that_is_read_back(self):
         for link in ('name = vault_kv_secret_v2.store.name', 'name = "store"\ndepends_on = [vault_kv_secret_v2.store]'):
             self.start(DATABASES + self.secret("store", "var.host", "var.revision")
