@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <llvm/Support/SaveAndRestore.h>
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
@@ -29,7 +30,11 @@ class ChangedSourceSearch {
   // `reader` is the data source or the ephemeral resource whose configuration `value` is.
   ChangePath find(ValueRef value, const ValuePart& part, const ResourceInfo* reader = nullptr) {
     ChangePath path;
-    if (&interpreter_ != &with_.interpreter) interpreter_.evaluate(*value.module, value.inst, value.row);
+    const llvm::SaveAndRestore<bool> outer(is_known_);
+    if (&interpreter_ != &with_.interpreter) {
+      const Evaluated left_out = interpreter_.evaluate(*value.module, value.inst, value.row);
+      is_known_ = left_out.ready() && left_out.value.is_wholly_known();
+    }
     ValueTracer tracer(interpreter_);
     uint32_t at = ValueTracer::kNoUser;
     tracer.trace(value, part, [&](const ValueTracer::Step& step) {
@@ -139,7 +144,7 @@ class ChangedSourceSearch {
   const PlanParts& with_;
   Interpreter& interpreter_;
   const RemovedInstances& removed_;
-  const bool is_known_;
+  bool is_known_;
   std::set<InstanceAddress> seen_readers_;
 };
 
@@ -181,10 +186,6 @@ void StaleCheck::check(const InstanceAddress& address, const ResourceInfo& info,
   const ValueRef instance = find_in_walk(interpreter, with_.graph, address).instance;
   if (!object.ok() || instance.module == nullptr) return;
   const ValueRef config = config_of_instance(*instance.module, instance.instruction().payload, instance.row);
-  if (change == nullptr) {
-    const Evaluated evaluated = interpreter.evaluate(*config.module, config.inst, config.row);
-    is_known = evaluated.ready() && evaluated.value.is_wholly_known();
-  }
   for (const WriteOnlyArgument& argument : write_only_arguments(schema, *object)) {
     if (change != nullptr && sends(*change, argument)) continue;
     const ChangePath path =

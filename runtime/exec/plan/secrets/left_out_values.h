@@ -3,19 +3,9 @@
 
 #include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/plan/parts/plan_parts.h"
+#include "runtime/exec/plan/parts/regular_files_host.h"
 
 namespace pravo::runtime {
-
-// For an evaluation after the walk: a pipe cannot be read twice.
-class RegularFilesHost : public WorldHost {
- public:
-  using WorldHost::WorldHost;
-  Result<bool> read_file(std::string_view path, TakePart take) override {
-    if (const Result<FileKind> kind = file_kind(path); kind.ok() && *kind == FileKind::Other)
-      return fail(EvalErrorKind::Limit, "it is not a regular file");
-    return WorldHost::read_file(path, take);
-  }
-};
 
 // The changes of the plan must be sorted.
 class LeftOutValues final : private EffectSource {

@@ -10,7 +10,7 @@
 #include "ir/program/walk.h"
 #include "ir/value/with_elements.h"
 #include "runtime/exec/core/value_tracer.h"
-#include "runtime/exec/plan/secrets/left_out_values.h"
+#include "runtime/exec/plan/parts/regular_files_host.h"
 #include "runtime/exec/plan/secrets/remote_secrets.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
