@@ -41,8 +41,8 @@ FOLDERS = """
     runtime/preflight runtime/mocks
     runtime/exec/core runtime/exec/providers runtime/exec/conditions runtime/exec/ephemeral runtime/exec/preflight
     runtime/exec/actions runtime/exec/walk
-    runtime/exec/plan/parts runtime/exec/plan/* runtime/exec/plan/staging runtime/exec/plan/objects runtime/exec/plan
-    runtime/exec/apply runtime/exec/guards runtime/exec/graph runtime/partial
+    runtime/exec/plan/parts runtime/exec/plan/* runtime/exec/plan/staging runtime/exec/plan/objects
+    runtime/exec/plan/stale runtime/exec/plan runtime/exec/apply runtime/exec/guards runtime/exec/graph runtime/partial
     runtime runtime/testing runtime/testing/providers
     tools/driver/compile tools/driver/install tools/driver/state tools/driver/estate tools/driver/migration
     tools/driver/check tools/driver/affected tools/driver/run tools/driver/tftest tools/driver/compare

@@ -15,7 +15,7 @@
 #include "runtime/exec/plan/read_planner.h"
 #include "runtime/exec/plan/resource_planner.h"
 #include "runtime/exec/plan/secrets/secret_trace.h"
-#include "runtime/exec/plan/stale_write_only.h"
+#include "runtime/exec/plan/stale/stale_write_only.h"
 #include "runtime/exec/plan/target_checks.h"
 #include "runtime/exec/providers/destroy_providers.h"
 

@@ -1,4 +1,4 @@
-#include "runtime/exec/plan/stale_write_only.h"
+#include "runtime/exec/plan/stale/stale_write_only.h"
 
 #include <algorithm>
 
@@ -10,9 +10,9 @@
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/exec/plan/causes/value_causes.h"
-#include "runtime/exec/plan/secrets/left_out_values.h"
-#include "runtime/exec/plan/secrets/removed_instances.h"
 #include "runtime/exec/plan/secrets/write_only_arguments.h"
+#include "runtime/exec/plan/stale/left_out_values.h"
+#include "runtime/exec/plan/stale/removed_instances.h"
 
 namespace pravo::runtime {
 

@@ -1,4 +1,4 @@
-#include "runtime/exec/plan/secrets/left_out_values.h"
+#include "runtime/exec/plan/stale/left_out_values.h"
 
 #include "runtime/exec/plan/causes/value_causes.h"
 

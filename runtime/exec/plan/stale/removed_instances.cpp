@@ -1,4 +1,4 @@
-#include "runtime/exec/plan/secrets/removed_instances.h"
+#include "runtime/exec/plan/stale/removed_instances.h"
 
 #include "ir/program/walk.h"
 #include "runtime/exec/core/declared_block.h"
