@@ -364,16 +364,15 @@ PlanOutput plan_with_unknown_provider(provider::Provider& provider, PlanInput in
   input.refreshed.reset();
   input.only_reads_changes = input.refresh.refresh = false;
   PlanOutput of_record = plan_object(provider, input);
-  if (read.current.is_null() || is_replace(as_read.action)) {
-    of_record.refresh_ignored = read.current.is_null() || !is_replace(of_record.action);
-  } else if (!of_record.failed && of_record.action != Action::NoOp) {
-    of_record.refresh_hid_change =
-        as_read.action != of_record.action || hides_change(read.recorded, read.current, of_record.planned);
-  }
-  if (of_record.refresh_ignored || of_record.refresh_hid_change) return of_record;
-  if (!input.address_unknown || !input.import.empty() || of_record.failed) return as_read;
+  of_record.refresh_ignored = read.current.is_null() || (is_replace(as_read.action) && !is_replace(of_record.action));
+  if (of_record.refresh_ignored) return of_record;
+  if (of_record.failed || !input.import.empty()) return as_read;
+  const bool hides =
+      of_record.action != Action::NoOp && !is_replace(as_read.action) &&
+      (as_read.action != of_record.action || hides_change(read.recorded, read.current, of_record.planned));
   // Other objects must not get the ids of another server.
-  of_record.distrusted = read.current;
+  if (!hides && !input.address_unknown) return as_read;
+  of_record.of_answer = std::make_shared<PlanOutput>(std::move(as_read));
   return of_record;
 }
 

@@ -91,10 +91,11 @@ struct PlanInput {
 struct PlanOutput {
   bool failed = false;
   bool unread = false;
-  bool is_deferred = false;         // it has failed, but the provider expects a later plan to succeed
-  bool refresh_ignored = false;     // because of `provider_unknown`
-  bool refresh_hid_change = false;  // likewise, so this is the plan of the record
-  Value distrusted;  // the answer that differs from the record, if `address_unknown` keeps it out of the plan
+  bool is_deferred = false;      // it has failed, but the provider expects a later plan to succeed
+  bool refresh_ignored = false;  // because of `provider_unknown`
+  // Not null: because of `provider_unknown`, this is the plan of the record, and that is the plan of a different
+  // answer.
+  std::shared_ptr<const PlanOutput> of_answer;
   provider::Messages messages;
   RefreshOutput refreshed;
   ImportKey import;  // of the input

@@ -7,6 +7,30 @@
 
 namespace pravo::runtime {
 
+namespace {
+
+// Either the state or the answer is wrong, so a change is safe only if both lead to the same object. Empty if it is.
+std::string doubt_about_change(const SchemaBlock& schema, const PlanOutput& of_record) {
+  if (of_record.of_answer == nullptr || of_record.action == Action::NoOp) return {};
+  const PlanOutput& other = *of_record.of_answer;
+  if (is_replace(of_record.action)) return is_replace(other.action) ? "" : "whether it must be replaced";
+  // What the update leaves to the provider cannot overwrite anything.
+  const Value planned = of_record.planned.transform([&](std::span<const PathStep> path, const Value& part) {
+    const Value* same = part.is_unknown() ? follow_path(other.planned, path) : nullptr;
+    return same != nullptr ? *same : part;
+  });
+  for (size_t i = 0; i < planned.length(); ++i) {
+    const std::string_view name = planned.key(i).view();
+    const SchemaAttribute* attribute = schema.attribute(name);
+    if ((attribute == nullptr || !attribute->computed_only()) &&
+        !same_but_for_unset(planned.element(i).unknown_as_null(), other.planned.element(i).unknown_as_null()))
+      return "the value that the update gives `" + std::string(name) + "`";
+  }
+  return {};
+}
+
+}  // namespace
+
 Step<> ResourcePlanner::plan(TaskId task, const ResourceInfo& info, const Schema& type) {
   PRAVO_AWAIT(with_.walk.check_preconditions(task));
   const ProviderUse use{with_.walk.config_of(with_.walk.node(task)), false};
@@ -117,19 +141,16 @@ Step<> ResourcePlanner::report_doubtful_refresh(const ManagedInstance& instance,
   const auto report = [&](auto row, const auto&... arguments) {
     return with_.diags.emit(instance.info.range, row, name, arguments...).address(name);
   };
-  const RefreshOutput& read = answer.refreshed;
+  const RefreshOutput& read = (answer.of_answer ? *answer.of_answer : answer).refreshed;
   if (answer.refresh_ignored) {
     report(diag::RefreshIgnored);
-  } else if (answer.refresh_hid_change && is_replace(answer.action)) {
-    // If the right server has answered, the replacement would destroy the object for nothing.
-    report(diag::ReplacementInDoubt);
+  } else if (const std::string doubt = doubt_about_change(instance.type.block, answer); !doubt.empty()) {
+    report(diag::ChangeInDoubt, doubt);
     return Halt::Failed;
-  } else if (answer.refresh_hid_change) {
-    report(diag::RefreshInDoubt, "the answer would hide a change, so the plan uses the state");
-  } else if (!answer.distrusted.is_null() && !same_but_for_unset(read.recorded, answer.distrusted)) {
-    report(diag::RefreshInDoubt, "the plan uses the state");
+  } else if (!answer.import.empty() && with_.walk.has_unknown_address(with_.walk.provider_of(instance.task))) {
+    report(diag::ReadInDoubt);
   } else if (!read.current.is_null() && !same_but_for_unset(read.recorded, read.current)) {
-    report(diag::RefreshInDoubt, "the plan uses that answer");
+    report(diag::RefreshInDoubt, answer.of_answer ? "the plan uses the state" : "the plan uses that answer");
   }
   return {};
 }

@@ -22,13 +22,18 @@ resource "vault_policy" "app" {
 """
 COPIES = """
 resource "vault_auth_backend" "login" { type = "userpass" }
-data "vault_auth_backend" "token" {
-  path       = "token"
-  depends_on = [%s]
-}
+data "vault_auth_backend" "token" { path = "token" }
 resource "vault_policy" "copies" {
   name   = "copies"
   policy = "# ${vault_auth_backend.login.accessor} ${data.vault_auth_backend.token.accessor}"
+}
+"""
+ROLE = """
+resource "vault_token_auth_backend_role" "app" {
+  role_name        = "app"
+  allowed_policies = ["admin"]
+  token_period     = %d
+  lifecycle { ignore_changes = [allowed_policies] }
 }
 """
 POLICY = "sys/policies/acl/app"
@@ -61,15 +66,35 @@ class ReplacedBastion(ProjectCase):
 
     def test_no_id_of_staging_gets_into_production(self):
         path = "sys/policies/acl/copies"
-        self.write("copies.tf", COPIES % "")
+        self.write("copies.tf", COPIES)
         self.assertNotIn("in-doubt", self.apply().stderr)
         copies = self.production.call("GET", path)["data"]
         self.staging.call("POST", "sys/auth/userpass", {"type": "userpass"})
         self.staging.call("PUT", path, {"policy": "# of staging"})
-        self.assertIn("[read-in-doubt]", self.pravoc("plan", REPLACE).stderr)
-        self.write("copies.tf", COPIES % "terraform_data.bastion")
-        self.assertNotIn("[read-in-doubt]", self.apply(REPLACE).stderr)
+        output = self.says(f"plan {REPLACE}", "[read-in-doubt]")
+        self.assertNotIn(self.staging.call("GET", "sys/auth")["userpass/"]["accessor"], output)
+        self.assertNotIn("[read-in-doubt]", self.apply(REPLACE, "-allow-deferral").stderr)
         self.assertEqual(self.production.call("GET", path)["data"], copies)
+
+    def test_the_state_overwrites_no_ignored_attribute(self):
+        path = "auth/token/roles/app"
+        self.environment |= self.production.variables()
+        self.write("role.tf", ROLE % 100)
+        self.apply()
+        self.write("role.tf", ROLE % 200)
+        self.production.call("POST", path, {"token_period": 150})
+        self.says(f"plan {REPLACE}", "[refresh-in-doubt]")
+        self.production.call("POST", path, {"allowed_policies": ["readonly"]})
+        self.says(f"plan {REPLACE}", "`allowed_policies`", "[change-in-doubt]", code=1)
+        self.apply(REPLACE, "-allow-deferral")
+        role = self.production.call("GET", path)["data"]
+        self.assertEqual((role["allowed_policies"], role["token_period"]), (["readonly"], 200))
+
+    def test_an_import_is_in_doubt(self):
+        self.pravoc("state", "rm", "vault_policy.app")
+        self.write("import.tf", 'import {\n  to = vault_policy.app\n  id = "app"\n}\n')
+        self.says(f"plan {REPLACE}", "[read-in-doubt]")
+        self.assertNotIn("in-doubt", self.says("plan"))
 
 
 if __name__ == "__main__":
