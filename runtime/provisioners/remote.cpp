@@ -159,8 +159,20 @@ ssh::CommandResult Remote::execute(const std::string& command, std::string_view 
   return result;
 }
 
+// A forced command of the server runs instead of ours, and may succeed.
 ProvisionerResult Remote::run(const std::string& what, const std::string& command, std::string_view input) {
-  return result_of(what, execute(command, input));
+  constexpr std::string_view kReceipt = "pravoc-done\n";
+  std::string said;
+  const ssh::CommandResult outcome =
+      ssh::execute(*session_, {command + " && echo pravoc-'done'", input, false,
+                               [&](std::string_view piece) { said += piece; }, is_interrupted_});
+  const size_t receipt = said.find(kReceipt);
+  if (receipt != std::string::npos) said.erase(receipt, kReceipt.size());
+  LineCutter lines(output_);
+  lines.add(said);
+  lines.flush();
+  if (outcome.failure || outcome.exit_status != 0 || receipt != std::string::npos) return result_of(what, outcome);
+  return {false, "the host did not run " + what, "it may force another command for this user or key"};
 }
 
 ProvisionerResult Remote::put_file(std::string_view text, unsigned mode, const std::string& destination) {

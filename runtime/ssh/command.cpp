@@ -28,7 +28,7 @@ class Execution {
       return {failure};
     }
     const std::optional<int> status = channel_.exit_status();
-    if (!status) return {Failure{Failure::Kind::Permanent, "the command was killed by a signal"}};
+    if (!status) return {Failure{Failure::Kind::Permanent, "the command was killed, or its session was closed"}};
     if (*status == 0 && !input_.empty())
       return {Failure{Failure::Kind::Permanent, "the command ended before it had read its input"}};
     return {{}, *status};

@@ -132,6 +132,11 @@ class Provisioners(SshCase):
         self.assertIn("Connection failed, retrying", output)
         self.assertNotIn("hunter2", output)
 
+    def test_a_forced_command_is_no_success(self):
+        self.sshd = self.new_server("ForceCommand cat >/dev/null")
+        self.relay.target = self.sshd.port
+        self.assertEqual(self.both("true").finish(1).count("the host did not run the script upload"), 2)
+
     def test_a_lost_connection_fails_the_script(self):
         apply = self.both("echo started; sleep 100")
         apply.wait_for("started", 2)
