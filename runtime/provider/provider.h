@@ -55,6 +55,7 @@ struct Deferred {
 struct OpenContext {
   bool is_apply = false;
   bool follows_change = false;             // this run changes one of its dependencies
+  bool follows_round = false;              // this plan comes after a round of a staged apply
   const std::atomic<int>* stop = nullptr;  // above 0 after an interrupt
   // Shows a line of progress. Any thread may call it until the resource is closed.
   std::function<void(std::string)> progress = [](const std::string&) {};

@@ -63,9 +63,10 @@ provider::OpenResponse TunnelResource::open(const Value& config, const provider:
                                                        {Str("local_host"), Value::string(port.local.host)},
                                                        {Str("local_port"), Value::number(int64_t{port.local.port})}}));
   }
+  const bool may_boot = context.is_apply ? context.follows_change : context.follows_round && !context.follows_change;
   const ssh::ConnectOptions options{
-      .timeout = settings.timeout.value_or(context.is_apply ? ssh::kDefaultTimeout : kPlanTimeout),
-      .retries_login = context.is_apply && context.follows_change,
+      .timeout = settings.timeout.value_or(context.is_apply || may_boot ? ssh::kDefaultTimeout : kPlanTimeout),
+      .retries_login = may_boot,
       .is_cancelled = [stop = context.stop] { return stop != nullptr && stop->load() > 0; },
       .progress = context.progress};
   auto tunnel = std::make_unique<ssh::Tunnel>(settings.target, std::move(forwards), options);

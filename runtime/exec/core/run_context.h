@@ -93,6 +93,7 @@ struct PlanOptions {
   bool refresh = true;
   std::vector<InstanceAddress> replace;    // -replace
   std::vector<InstanceAddress> triggered;  // those of them that an earlier round's `replace_triggered_by` has added
+  bool follows_round = false;              // an earlier round of this command was applied
   std::vector<TargetAddress> targets;      // -target
   std::vector<TargetAddress> excludes;     // -exclude
   std::vector<TargetAddress> allowed_destroys;  // -allow-destroy

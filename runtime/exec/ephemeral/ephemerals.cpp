@@ -329,7 +329,7 @@ Step<> Ephemerals::call_open(Instance& e, const Value& config) {
 provider::OpenContext Ephemerals::open_context(const Instance& e, const Value& config) {
   if (info(e).provider_address != kBuiltinProvider) return {};
   return {
-      applying_, with_.steps.follows_change(e.task), with_.context.stop,
+      applying_, with_.steps.follows_change(e.task), with_.steps.follows_round(), with_.context.stop,
       [progress = progress_, id = e.id, marked = with_private_marks(schema(info(e))->block, config)](std::string text) {
         const std::lock_guard lock(progress->mutex);
         progress->lines.push_back({id, std::move(text), marked});

@@ -32,6 +32,7 @@ class InstanceSteps {
   virtual Step<bool> opens_at_apply(TaskId /*task*/) { return false; }
   // Whether the run creates or updates something that the task's instance depends on.
   virtual bool follows_change(TaskId /*task*/) { return false; }
+  virtual bool follows_round() const { return false; }
   // With `value` as `self`, which nothing else can read before.
   virtual bool holds_postconditions(TaskId task, const Value& value) = 0;
   virtual void finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, Value value, bool changed) = 0;

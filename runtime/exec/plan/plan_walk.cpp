@@ -72,6 +72,7 @@ class PlanWalk : public Walk {
   void found_module_output(const ModuleInstance& module, const OutputInfo& info, const Value& value) override;
   Step<> run_output(TaskId task) override { return plan_output(parts_, task); }
   Step<bool> opens_at_apply(TaskId task) override { return reads_.opens_at_apply(task); }
+  bool follows_round() const override { return options_.follows_round; }
   bool follows_change(TaskId task) override {
     return plan_.mode == PlanMode::Normal && pending_.is_affected(node(task));
   }

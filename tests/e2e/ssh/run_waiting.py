@@ -35,6 +35,15 @@ class Tunnels(SshCase):
         self.relay.listen()
         self.assertIn("the apply tries again", apply.finish())
 
+    def test_a_later_round_waits_for_the_new_bastion(self):
+        self.relay = self.enterContext(Relay(self.sshd.port, listens=False))
+        user = ('resource "terraform_data" "user" {\nfor_each = toset([terraform_data.bastion.id])\n'
+                'depends_on = [ephemeral.terraform_ssh_tunnels.main]\n}\n')
+        apply = self.apply(BASTION + self.block(depends_on="[terraform_data.bastion]") + user, "-allow-deferral")
+        apply.wait_for("retrying for up to 5m0s")
+        self.relay.listen()
+        self.assertRegex(apply.finish(), "user.*Creation complete")
+
     def test_an_old_bastion_gets_one_wrong_login(self):
         (self.sshd.path / "authorized").write_text("")
         self.assertIn("authentication failed", self.tunnel().finish(1))

@@ -62,6 +62,7 @@ bool Rounds::stop_withholding_reads(const runtime::Plan& plan) {
 
 void Rounds::add(const runtime::Plan& plan, runtime::ApplyResult result) {
   ++number_;
+  options_.follows_round = true;
   deferred_.insert(deferred_addresses(plan));
   std::vector<InstanceAddress> carried = deferred_replacements(plan);
   for (const InstanceAddress& address : carried)
