@@ -279,7 +279,7 @@ void ValueTracer::follow_region(const Step& step) {
   };
   if (inst.kind == OpKind::Cond) {
     add_operands(value);
-    const std::optional<Value> condition = peek(operand_of(value, 0));
+    const std::optional<Value> condition = follows_all_branches_ ? std::nullopt : peek(operand_of(value, 0));
     for (uint32_t arm = 0; arm < 2; ++arm)
       if (!condition || condition->kind() != ValueKind::Bool || condition->as_bool() == (arm == 0))
         add(operand_of(yield_of(arm), 0), step.part);

@@ -58,6 +58,8 @@ class ValueTracer {
   // A trace ends after `limit` steps.
   explicit ValueTracer(Interpreter& interpreter, size_t limit = SIZE_MAX) : interpreter_(interpreter), limit_(limit) {}
 
+  // Also follows the branch that a conditional does not take.
+  void follow_all_branches() { follows_all_branches_ = true; }
   // Calls `visit` for each source: a constant, a root variable, a call that is not pure, or an instance of a resource
   // of any mode. What an earlier trace has followed to its end is left out. `visit` must not start another trace.
   void trace(ValueRef value, ValuePart part, llvm::function_ref<void(const Step&)> visit);
@@ -83,6 +85,7 @@ class ValueTracer {
 
   Interpreter& interpreter_;
   size_t limit_;
+  bool follows_all_branches_ = false;
   std::vector<Step> steps_;
   uint32_t current_ = kNoUser;
   Seen seen_;

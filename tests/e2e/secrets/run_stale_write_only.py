@@ -91,7 +91,8 @@ class Routes(WarningCase):
                 + block('resource "terraform_data" "e"', 'for_each = toset(slice(["a", "b"], 0, var.n))')
                 + block('module "m"', 'source = "./m"', "count = var.n"))
         stale = ["terraform_data.c[*].id", "[for e in terraform_data.e : e.id]", "module.m[*].host",
-                 'try(terraform_data.c[1].id, "")', "keys(terraform_data.e)", "length(terraform_data.c)"]
+                 'try(terraform_data.c[1].id, "")', "keys(terraform_data.e)", "length(terraform_data.c)",
+                 'var.n > 1 ? terraform_data.c[1].id : "external"']
         same = ["terraform_data.c[0].id", "each.key", "each.value.id", "module.m[0].host",
                 "{ for k, e in terraform_data.e : k => e.id }[each.key]", "(terraform_data.c[*].id)[0]"]
         text += "".join(item(f"i{i}", f"jsonencode({value})", "for_each = terraform_data.e")

@@ -12,6 +12,7 @@ namespace pravo::runtime {
 class RemovedInstances {
  public:
   explicit RemovedInstances(const PlanParts& parts);
+  bool empty() const { return removed_.empty(); }
   // One that a step of the last trace would have read; null if there is none.
   const InstanceAddress* read_by(ValueTracer& tracer, const ValueTracer::Step& step) const;
 

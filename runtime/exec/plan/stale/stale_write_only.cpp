@@ -36,28 +36,40 @@ class ChangedSourceSearch {
       is_known_ = left_out.ready() && left_out.value.is_wholly_known();
     }
     ValueTracer tracer(interpreter_);
-    uint32_t at = ValueTracer::kNoUser;
     tracer.trace(value, part, [&](const ValueTracer::Step& step) {
       const ResourceInfo* info = resource_of(step.value.module->body(), step.value.inst);
       if (!path.empty() || info == nullptr) return;
       path = info->mode == ResourceMode::Managed ? from_object(step, *info, reader) : from_reader(step, *info);
-      at = step.user;
+      if (!path.empty()) add_users(tracer, step, path);
     });
-    for (const ValueTracer::Step& step : tracer.steps())
-      if (const InstanceAddress* gone = path.empty() ? removed_.read_by(tracer, step) : nullptr) {
-        path = {
-            {step.value.module->body().range(step.value.inst), fmt::format("`{}` is destroyed", gone->to_string())}};
-        at = step.user;
-      }
-    for (; !path.empty() && at != ValueTracer::kNoUser; at = tracer.step(at).user) {
+    return path.empty() && !removed_.empty() ? from_removed(value, part) : path;
+  }
+
+ private:
+  void add_users(const ValueTracer& tracer, const ValueTracer::Step& step, ChangePath& path) const {
+    for (uint32_t at = step.user; at != ValueTracer::kNoUser; at = tracer.step(at).user) {
       const ValueRef user = tracer.step(at).value;
       if (std::string text = passage(with_.context.program, user); !text.empty())
         path.push_back({user.module->body().range(user.inst), std::move(text)});
     }
-    return path;
   }
 
- private:
+  ChangePath from_removed(ValueRef value, const ValuePart& part) const {
+    ValueTracer tracer(interpreter_);
+    // `var.create ? db[0].address : var.external` stops reading the instance as it goes.
+    tracer.follow_all_branches();
+    tracer.trace(value, part, [](const ValueTracer::Step&) {});
+    for (const ValueTracer::Step& step : tracer.steps()) {
+      const InstanceAddress* gone = removed_.read_by(tracer, step);
+      if (gone == nullptr) continue;
+      ChangePath path{
+          {step.value.module->body().range(step.value.inst), fmt::format("`{}` is destroyed", gone->to_string())}};
+      add_users(tracer, step, path);
+      return path;
+    }
+    return {};
+  }
+
   InstanceAddress address_of(ValueRef instance) const {
     return instance_address(interpreter_, *instance.module, instance.instruction().payload, instance.row);
   }
