@@ -5,6 +5,7 @@ import re
 import subprocess
 from collections.abc import Iterable
 
+EXEMPT = "tools/lint/exempt.txt"
 INCLUDE = re.compile(r'^\s*#\s*include "(.+?)"', re.M)
 
 
@@ -24,6 +25,10 @@ def changed_files(root: pathlib.Path, settings: tuple[str, ...]) -> set[str] | N
     if reasons := sorted(path for path in changed if path.startswith(settings)):
         print(f"looking at all files, because {reasons[0]} has changed")
         return None
+    if EXEMPT in changed:
+        # A file that is no longer exempt is new to the lint.
+        (difference,) = git("diff", "--no-color", "--no-ext-diff", "--unified=0", baseline, "--", EXEMPT) or {""}
+        changed |= set(re.findall(r"^-([^-#].*)", difference, re.M))
     return changed
 
 

@@ -25,7 +25,7 @@ import _sources  # noqa: E402
 ROOT = HERE.parents[1]
 EXEMPT = HERE / "exempt.txt"
 # A change to these can give a finding in any C++ file.
-TIDY_SETTINGS = (".clang-tidy", "tools/lint/exempt.txt")
+TIDY_SETTINGS = (".clang-tidy",)
 Command = list[str]
 
 

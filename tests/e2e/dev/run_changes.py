@@ -34,6 +34,14 @@ class Changes(Case):
         self.git.write({"a/low.h": "int a;", "b/new file.cpp": ""})
         self.assertEqual(self.changed(), {"b/alone.cpp", "b/moved.cpp", "a/low.h", "b/new file.cpp"})
 
+    def test_a_file_that_is_no_longer_exempt(self):
+        self.git.write(changes.EXEMPT, "a/low.h\nb/alone.cpp\n")
+        self.git.run("add", "--force", changes.EXEMPT)
+        self.commit()
+        self.git.write("tools/lint/baseline.txt", self.git.run("rev-parse", "HEAD").stdout)
+        self.git.write(changes.EXEMPT, "a/low.h\n")
+        self.assertEqual(self.changed(), {changes.EXEMPT, "b/alone.cpp"})
+
     def test_the_sources_of_a_header(self):
         self.assertEqual(changes.with_includers(self.git.path, FILES, {"a/low.h"}),
                          ["a/low.h", "a/high.h", "a/near.cpp"])
