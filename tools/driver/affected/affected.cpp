@@ -25,8 +25,8 @@
 #include "tools/driver/affected/survey.h"
 #include "tools/driver/check/find_roots.h"
 #include "tools/driver/compile/language.h"
-#include "tools/driver/estate/link_resolver.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/link_resolver.h"
+#include "tools/driver/repository/pattern.h"
 
 namespace pravo::affected {
 
@@ -136,7 +136,8 @@ class Reach {
   AffectedRoots finish() {
     std::vector<Link> links = find_links(all_surveys());
     std::erase_if(links, [&](const Link& link) {
-      return link.dependency.evidence != estate::Evidence::Certain && roots_[link.dependency.producer].is_probably_part;
+      return link.dependency.evidence != repository::Evidence::Certain &&
+             roots_[link.dependency.producer].is_probably_part;
     });
     spread(links);
     std::vector<bool> listed;
@@ -189,8 +190,8 @@ class Reach {
     for (uint32_t i = 0; i < roots_.size() && own.environment; ++i)
       if (const Root& other = roots_[i]; !other.deleted && !other.is_probably_part &&
                                          other.survey.directory != own.directory &&
-                                         estate::is_same_state(own.written, other.survey.written))
-        return estate::shared_state_text(label_of(index), label_of(i));
+                                         repository::is_same_state(own.written, other.survey.written))
+        return repository::shared_state_text(label_of(index), label_of(i));
     return {};
   }
 
@@ -199,7 +200,7 @@ class Reach {
     AffectedRoot out{name_of(index), root.survey.kind, levels.of_node[index], {}, root.reasons};
     // Programs order their runs by `after`, so it keeps every dependency that decides the order.
     const auto orders_nothing = [&](const Dependency& one) {
-      return one.evidence != estate::Evidence::Certain && levels.of_node[one.producer] >= out.level;
+      return one.evidence != repository::Evidence::Certain && levels.of_node[one.producer] >= out.level;
     };
     const auto uncertain = static_cast<size_t>(std::ranges::count_if(after, orders_nothing));
     if (uncertain > kMostUncertainDependencies) {
@@ -272,7 +273,7 @@ class Reach {
     const std::string producer = name_of(link.dependency.producer);
     const std::string subject = fmt::format("`{}`, which {}", label_of(link.dependency.producer),
                                             roots_[link.dependency.producer].deleted ? "was deleted" : "is affected");
-    const bool certain = link.dependency.evidence == estate::Evidence::Certain;
+    const bool certain = link.dependency.evidence == repository::Evidence::Certain;
     if (link.block.empty())
       return {"dependency", fmt::format("it {} on {}", certain ? "depends" : "may depend", subject), {}, producer};
     return {"state",
@@ -301,7 +302,7 @@ Repository changes_since(const std::vector<std::string>& commits, std::string st
     return out;
   }
   // The change may have deleted the directory.
-  while (start != "/" && load::file_kind(start) != load::FileKind::Directory) start = estate::parent_of(start);
+  while (start != "/" && load::file_kind(start) != load::FileKind::Directory) start = repository::parent_of(start);
   out = read_repository(start, commits.front());
   for (size_t i = 1; i < commits.size() && out.error.empty(); ++i) {
     Repository other = read_repository(start, commits[i]);
@@ -314,7 +315,7 @@ Repository changes_since(const std::vector<std::string>& commits, std::string st
 // Without Git's list of files, only the directories with sources are candidates.
 void add_omitted_units(const std::vector<std::string>& arguments, AffectedRoots& out) {
   for (const std::string& file : driver::find_source_directories(arguments).hcl_files)
-    if (const std::string directory = load::join_path(file, ".."); estate::last_name(file) == "terragrunt.hcl" &&
+    if (const std::string directory = load::join_path(file, ".."); repository::last_name(file) == "terragrunt.hcl" &&
                                                                    !driver::has_sources(directory) &&
                                                                    !driver::describe_root(directory).is_excluded)
       out.omitted.push_back({directory, OmittedRoot::Kind::Unit});

@@ -8,8 +8,8 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "tools/driver/compile/language.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::affected {
 
@@ -20,20 +20,20 @@ bool is_document_or_test(std::string_view path) {
   constexpr std::string_view kEnds[] = {".md",          ".markdown",    ".rst",          ".adoc",     ".tfmock.hcl",
                                         ".tfmock.json", ".tfquery.hcl", ".tfquery.json", "_test.cue", "_test.go"};
   constexpr std::string_view kNames[] = {"CHANGELOG", "CODEOWNERS", "LICENSE", "LICENSE.txt", "NOTICE", "README"};
-  return load::is_test_name(path) || std::ranges::count(kNames, estate::last_name(path)) > 0 ||
+  return load::is_test_name(path) || std::ranges::count(kNames, repository::last_name(path)) > 0 ||
          std::ranges::any_of(kEnds, [&](std::string_view end) { return path.ends_with(end); });
 }
 
 // What the pattern says of the last name of a path.
 std::string any_file_like(const std::string& pattern) {
-  const std::string_view name = estate::last_name(pattern);
-  return estate::kAnyText + std::string(name.substr(name.find_last_of(estate::kHoles) + 1));
+  const std::string_view name = repository::last_name(pattern);
+  return repository::kAnyText + std::string(name.substr(name.find_last_of(repository::kHoles) + 1));
 }
 
 }  // namespace
 
 bool is_configuration_directory(const std::string& directory) {
-  return estate::is_terragrunt_directory(directory) || driver::has_sources(directory);
+  return repository::is_terragrunt_directory(directory) || driver::has_sources(directory);
 }
 
 ChangeIndex::ChangeIndex(const Repository& repository, const std::set<std::string>& deleted) : repository_(repository) {
@@ -55,26 +55,26 @@ const std::set<std::string>& ChangeIndex::changes_of(const Input& input) {
 void ChangeIndex::find_matching(const std::string& pattern, Search& search, unsigned links) {
   constexpr unsigned kMostLinks = 40;  // as in the kernel
   if (links > kMostLinks || !search.patterns.insert(pattern).second) return;
-  const std::string start(estate::known_start(pattern));
+  const std::string start(repository::known_start(pattern));
   const bool exact = start.size() == pattern.size();
   for (size_t end = 1; end <= start.size(); ++end) {
     if (end < start.size() ? start[end] != '/' : !exact) continue;
     const std::string step = start.substr(0, end);
     if (repository_.changes.contains(step)) search.found.insert(step);
     if (const std::string& target = link_target(step); !target.empty())
-      return find_matching(estate::absolute_pattern(estate::parent_of(step), target + pattern.substr(end)), search,
-                           links + 1);
+      return find_matching(repository::absolute_pattern(repository::parent_of(step), target + pattern.substr(end)),
+                           search, links + 1);
   }
   if (exact) return;
   const auto leads_through = [&](const std::string& path) {
-    return estate::overlap(pattern, path + '/' + estate::kAnyText);
+    return repository::overlap(pattern, path + '/' + repository::kAnyText);
   };
   const auto& changes = repository_.changes;
   for (auto at = changes.lower_bound(start); at != changes.end() && at->first.starts_with(start); ++at)
-    if (estate::overlap(pattern, at->first) || (at->second.may_be_tree && leads_through(at->first)))
+    if (repository::overlap(pattern, at->first) || (at->second.may_be_tree && leads_through(at->first)))
       search.found.insert(at->first);
   for (auto at = repository_.links.lower_bound(start); at != repository_.links.end() && at->starts_with(start); ++at) {
-    if (estate::overlap(pattern, *at)) find_matching(*at, search, 0);
+    if (repository::overlap(pattern, *at)) find_matching(*at, search, 0);
     if (leads_through(*at) && load::file_kind(*at) == load::FileKind::Directory)
       find_matching(*at + '/' + any_file_like(pattern), search, 0);
   }
@@ -82,7 +82,7 @@ void ChangeIndex::find_matching(const std::string& pattern, Search& search, unsi
 
 void ChangeIndex::find_in_directory(const std::string& directory, Search& search) {
   find_matching(directory, search, 0);
-  const std::string real = estate::without_links(directory);
+  const std::string real = repository::without_links(directory);
   if (!search.directories.insert(real).second) return;
   const std::string start = real + '/';
   const auto& changes = repository_.changes;
@@ -95,14 +95,15 @@ void ChangeIndex::find_in_directory(const std::string& directory, Search& search
 bool ChangeIndex::belongs_to(const std::string& path, const std::string& directory) {
   const std::string_view relative = std::string_view(path).substr(directory.size() + 1);
   if (is_document_or_test(path) || relative.starts_with("tests/") || relative.starts_with("docs/")) return false;
-  for (std::string above = estate::parent_of(path); above.size() > directory.size(); above = estate::parent_of(above))
+  for (std::string above = repository::parent_of(path); above.size() > directory.size();
+       above = repository::parent_of(above))
     if (has_configuration(above)) return false;
   return true;
 }
 
 std::string ChangeIndex::owner_of(const std::string& path) {
   for (std::string above = path; above.size() > repository_.top.size();) {
-    above = estate::parent_of(above);
+    above = repository::parent_of(above);
     if (has_configuration(above)) return above;
   }
   return {};

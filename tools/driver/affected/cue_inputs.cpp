@@ -10,7 +10,7 @@
 #include "frontend/cue/load/embed.h"
 #include "frontend/cue/load/module.h"
 #include "frontend/cue/load/package.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
 namespace pravo::affected {
 
@@ -22,7 +22,7 @@ void note_cue_text(std::string_view text, CueSources& out) {
   for (size_t at = text.find("\"../"); at != std::string_view::npos; at = text.find("\"../", at + 1)) {
     const size_t end = text.find_first_of("\"\\\n", at + 1);
     // Open at its end, since more may be interpolated or added.
-    out.outer_paths.insert(std::string(text.substr(at + 1, end - at - 1)) + estate::kAnyText);
+    out.outer_paths.insert(std::string(text.substr(at + 1, end - at - 1)) + repository::kAnyText);
   }
 }
 
@@ -34,7 +34,8 @@ std::string pattern_of(const cue::EmbeddedPath& path) {
     const std::string& name = element.native();
     const size_t special = name.find_first_of("*?[\\");
     pattern.append(pattern.empty() ? "" : "/").append(name, 0, special);
-    if (special != std::string::npos) pattern.append(1, estate::kAnyName).append(name, name.find_last_of("*?]\\") + 1);
+    if (special != std::string::npos)
+      pattern.append(1, repository::kAnyName).append(name, name.find_last_of("*?]\\") + 1);
   }
   return pattern;
 }
@@ -49,7 +50,7 @@ CueSources find_cue_sources(const std::string& directory) {
   cue::Module module(directory, sources, ignored);
   const Path top = module.with_ancestors(directory).front();
   const auto add_files = [&](const Path& place) {
-    out.inputs.insert({Input::Kind::Guess, fmt::format("{}/{}.cue", place.string(), estate::kAnyName), ""});
+    out.inputs.insert({Input::Kind::Guess, fmt::format("{}/{}.cue", place.string(), repository::kAnyName), ""});
   };
   for (const Path& above : module.with_ancestors(directory))
     out.inputs.insert({Input::Kind::Guess, (above / "cue.mod/module.cue").string(), ""});
@@ -61,7 +62,7 @@ CueSources find_cue_sources(const std::string& directory) {
     if (const auto own = module.own_directory(path)) waiting.push_back(*own);
     for (Path& vendored : module.vendored_directories(path)) waiting.push_back(std::move(vendored));
     // Also the one of these directories that has just been deleted.
-    add_files(top / "cue.mod" / std::string{estate::kAnyName} / path.substr(0, path.find('@')));
+    add_files(top / "cue.mod" / std::string{repository::kAnyName} / path.substr(0, path.find('@')));
   };
   while (!waiting.empty()) {
     const Path package = std::move(waiting.back());

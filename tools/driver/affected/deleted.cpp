@@ -13,9 +13,9 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "tools/driver/affected/change_index.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/syntax_shapes.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/syntax_shapes.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::affected {
 
@@ -30,22 +30,22 @@ struct FormerUses {
 };
 
 void add_former_hcl(const std::string& path, const std::string& text, FormerUses& out) {
-  const std::string directory = estate::parent_of(path);
+  const std::string directory = repository::parent_of(path);
   SourceManager sources;
   Diagnostics diags;
   const hcl::SyntaxTree tree = hcl::parse_native(sources, sources.add(path, text, true), diags);
   if (diags.has_errors() || !tree.root) return;
-  const estate::Shape file = estate::SyntaxShapes(sources, tree, directory).of(tree.root);
-  const estate::Shape terraform = file.at("terraform").rest();
+  const repository::Shape file = repository::SyntaxShapes(sources, tree, directory).of(tree.root);
+  const repository::Shape terraform = file.at("terraform").rest();
   if (terraform.fields().contains("backend") || terraform.fields().contains("cloud")) out.with_state.insert(directory);
   for (const std::string& source : file.at("module").rest().at("source").texts())
-    out.called.insert(estate::without_links(estate::absolute_pattern(directory, source)));
+    out.called.insert(repository::without_links(repository::absolute_pattern(directory, source)));
   for (const std::string& source : terraform.at("source").texts())
-    out.wrapped.insert(estate::without_links(estate::absolute_pattern(directory, source)));
+    out.wrapped.insert(repository::without_links(repository::absolute_pattern(directory, source)));
 }
 
 void add_former_cue(const std::string& path, const std::string& text, FormerUses& out) {
-  const std::string directory = estate::parent_of(path);
+  const std::string directory = repository::parent_of(path);
   SourceManager sources;
   Diagnostics ignored;
   const cue::Module module(directory, sources, ignored);
@@ -65,11 +65,12 @@ DeletedDirectories find_deleted(const Repository& repository) {
   std::vector<std::string> former_sources;
   std::map<std::string, std::vector<std::string>> gone;  // by directory
   for (const auto& [path, change] : repository.changes) {
-    const std::string_view name = estate::last_name(path);
+    const std::string_view name = repository::last_name(path);
     if (change.old_blob.empty() || name.starts_with('.') || path.find("/cue.mod/") != std::string::npos) continue;
-    if (!load::is_configuration_name(name) && !estate::is_terragrunt_name(name) && !name.ends_with(".cue")) continue;
+    if (!load::is_configuration_name(name) && !repository::is_terragrunt_name(name) && !name.ends_with(".cue"))
+      continue;
     former_sources.push_back(path);
-    if (load::file_kind(path) == load::FileKind::Missing) gone[estate::parent_of(path)].push_back(path);
+    if (load::file_kind(path) == load::FileKind::Missing) gone[repository::parent_of(path)].push_back(path);
   }
   std::erase_if(gone, [](const auto& entry) { return is_configuration_directory(entry.first); });
   if (gone.empty()) return {};

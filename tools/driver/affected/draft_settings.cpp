@@ -11,7 +11,7 @@
 #include "ir/functions/glob.h"
 #include "ir/value/quoted.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/estate/discovery.h"
+#include "tools/driver/repository/discovery.h"
 
 namespace pravo::affected {
 
@@ -31,7 +31,7 @@ std::string draft_list(DraftTexts texts, const std::string& name = {}) {
 }
 
 // The body of one block for each layout among the environments of a root.
-DraftTexts draft_blocks(const estate::Discovery& found) {
+DraftTexts draft_blocks(const repository::Discovery& found) {
   using Arguments = std::vector<std::pair<std::string, std::string>>;
   std::map<Arguments, std::vector<driver::RootEnvironment>> layouts;
   for (const driver::RootEnvironment& one : found.environments) {
@@ -104,7 +104,7 @@ std::string draft_settings(const AffectedRoots& listing) {
     options.sources = driver::CompileOptions::Sources::Optional;
     const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
     if (!c->configuration->readable() || !c->is_terraform()) continue;
-    const estate::Discovery found = estate::discover_environments(*c);
+    const repository::Discovery found = repository::discover_environments(*c);
     if (!found.unassigned.empty()) remark(directory, "no environment has " + draft_list(found.unassigned));
     const load::Module& root = c->terraform().root();
     const auto reads_workspace = [&](FileId file) {

@@ -9,14 +9,14 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "passes/analysis/config_walk.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/shape_functions.h"
-#include "tools/driver/estate/syntax_shapes.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/shape_functions.h"
+#include "tools/driver/repository/syntax_shapes.h"
 
 namespace pravo::affected {
 
-using estate::kAnyText;
-using estate::Shape;
+using repository::kAnyText;
+using repository::Shape;
 
 namespace {
 
@@ -74,14 +74,14 @@ bool may_be_path(std::string_view text, bool expected, const Repository& reposit
     return true;
   if (!expected || text.empty() || text.starts_with('/') || text.find('\n') != std::string_view::npos) return false;
   // "${var.scripts}/build.sh", but not every unknown value.
-  return !estate::is_hole(text.front()) ||
-         (!estate::is_hole(text.back()) && text.back() != '/' && text.find('/') != std::string_view::npos);
+  return !repository::is_hole(text.front()) ||
+         (!repository::is_hole(text.back()) && text.back() != '/' && text.find('/') != std::string_view::npos);
 }
 
 void add_file_or_tree(std::string_view path, const Argument& argument, std::set<Input>& out) {
   for (const std::string& start : argument.starts) {
-    for (const std::string& glob : estate::glob_patterns(path)) {
-      for (const std::string& pattern : estate::places_of(start, glob)) {
+    for (const std::string& glob : repository::glob_patterns(path)) {
+      for (const std::string& pattern : repository::places_of(start, glob)) {
         out.insert({Input::Kind::Read, pattern, argument.how});
         out.insert({Input::Kind::Read, pattern + '/' + kAnyText, argument.how});
       }
@@ -91,11 +91,11 @@ void add_file_or_tree(std::string_view path, const Argument& argument, std::set<
 
 class ProgramReads {
  public:
-  ProgramReads(estate::ProgramShapes& shapes, const SourceManager& sources, const Repository& repository,
+  ProgramReads(repository::ProgramShapes& shapes, const SourceManager& sources, const Repository& repository,
                std::set<Input>& out)
       : shapes_(shapes), sources_(sources), repository_(repository), out_(out) {
     for (const auto& body : shapes.program().bodies)
-      whole_modules_.insert(estate::absolute_pattern(shapes.directory(), body->directory + '/' + kAnyText));
+      whole_modules_.insert(repository::absolute_pattern(shapes.directory(), body->directory + '/' + kAnyText));
   }
 
   void add_module(uint32_t module) {
@@ -105,7 +105,7 @@ class ProgramReads {
       const Inst& inst = body.inst(InstId(i));
       if (inst.kind != OpKind::Call) continue;
       const std::string_view function = program.text(NameId(inst.payload));
-      if (estate::reads_files(function))
+      if (repository::reads_files(function))
         add_call(function, shapes_.arguments_of(module, InstId(i)),
                  fmt::format("`{}` at {}", function, place(body.range(InstId(i)))), 0);
     }
@@ -135,21 +135,21 @@ class ProgramReads {
   void add_call(std::string_view function, const std::vector<Shape>& arguments, const std::string& reader,
                 unsigned nesting) {
     std::set<std::string> patterns;
-    for (const std::string& path : estate::files_of_call(function, arguments))
-      patterns.merge(estate::places_of(shapes_.directory(), path));
+    for (const std::string& path : repository::files_of_call(function, arguments))
+      patterns.merge(repository::places_of(shapes_.directory(), path));
     for (std::string pattern : patterns) {
       // "${path.module}/${var.file}" says nothing of where the file is: the value may well start with `..`.
       if (!function.ends_with("fileset") && whole_modules_.contains(pattern)) pattern.assign(1, kAnyText);
-      const bool exact = estate::is_exact(pattern);
+      const bool exact = repository::is_exact(pattern);
       out_.insert({Input::Kind::Read, pattern, fmt::format(", and {} {} it", reader, exact ? "reads" : "may read")});
       if (!function.ends_with("templatefile") || pattern.size() == 1) continue;
       const Shape variables = arguments.size() > 1 ? arguments[1] : Shape::unknown();
-      const std::string real = estate::without_links(pattern);
-      const std::string start(estate::known_start(real));
+      const std::string real = repository::without_links(pattern);
+      const std::string start(repository::known_start(real));
       if (exact) add_template(real, variables, reader, nesting);
       for (auto at = repository_.files.lower_bound(start);
            !exact && at != repository_.files.end() && at->starts_with(start); ++at)
-        if (estate::overlap(real, *at)) add_template(*at, variables, reader, nesting);
+        if (repository::overlap(real, *at)) add_template(*at, variables, reader, nesting);
     }
   }
 
@@ -159,7 +159,7 @@ class ProgramReads {
       add_call(function, nesting < kDeepestTemplate ? arguments : std::vector{Shape::unknown()}, reader, nesting + 1);
       return std::optional<Shape>();
     };
-    estate::visit_template_calls(path, variables, shapes_.directory(), on_call);
+    repository::visit_template_calls(path, variables, shapes_.directory(), on_call);
   }
 
   void add_block(uint32_t module, std::string_view owner, InstId config) {
@@ -170,7 +170,7 @@ class ProgramReads {
     std::vector<std::string> starts{shapes_.directory()};
     if (const auto found = whole.fields().find("working_dir"); found != whole.fields().end())
       for (const std::string& directory : found->second.texts())
-        starts.push_back(estate::absolute_pattern(shapes_.directory(), directory));
+        starts.push_back(repository::absolute_pattern(shapes_.directory(), directory));
     const auto visit = [&](InstId object, uint32_t field, const SchemaBlock*, const std::string&) {
       add_argument(shapes_.of(module, body.operand(object, field)), owner,
                    shapes_.program().text(body.fields(object)[field]), starts, body.range(config));
@@ -189,11 +189,11 @@ class ProgramReads {
     add_named_paths(value, argument, repository_, out_);
     if (!is_local_path(argument)) return;
     for (const std::string& path : value.texts())
-      if (whole_modules_.contains(estate::absolute_pattern(starts[0], path)))
+      if (whole_modules_.contains(repository::absolute_pattern(starts[0], path)))
         out_.insert({Input::Kind::Read, {kAnyText}, argument.how});
   }
 
-  estate::ProgramShapes& shapes_;
+  repository::ProgramShapes& shapes_;
   const SourceManager& sources_;
   const Repository& repository_;
   std::set<Input>& out_;
@@ -226,7 +226,7 @@ void add_named_paths(const Shape& value, const Argument& argument, const Reposit
   if (value.is_compound()) add_named_paths(value.rest(), argument, repository, out);
 }
 
-void add_program_reads(estate::ProgramShapes& shapes, const SourceManager& sources, const Repository& repository,
+void add_program_reads(repository::ProgramShapes& shapes, const SourceManager& sources, const Repository& repository,
                        std::set<Input>& out) {
   ProgramReads reads(shapes, sources, repository, out);
   for (uint32_t module = 0; module < shapes.modules().size(); ++module) reads.add_module(module);

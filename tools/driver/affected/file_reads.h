@@ -9,7 +9,7 @@
 #include "ir/diagnostics/source.h"
 #include "tools/driver/affected/input.h"
 #include "tools/driver/affected/repository.h"
-#include "tools/driver/estate/program_shapes.h"
+#include "tools/driver/repository/program_shapes.h"
 
 namespace pravo::affected {
 
@@ -17,7 +17,7 @@ namespace pravo::affected {
 std::string place_in(const Repository& repository, const std::string& directory, const SourceManager& sources,
                      SourceRange range);
 
-void add_program_reads(estate::ProgramShapes& shapes, const SourceManager& sources, const Repository& repository,
+void add_program_reads(repository::ProgramShapes& shapes, const SourceManager& sources, const Repository& repository,
                        std::set<Input>& out);
 
 // An argument for which no schema tells whether it is a path.
@@ -27,7 +27,7 @@ struct Argument {
   std::vector<std::string> starts;  // where a relative path may start
   std::string how;                  // as in Input
 };
-void add_named_paths(const estate::Shape& value, const Argument& argument, const Repository& repository,
+void add_named_paths(const repository::Shape& value, const Argument& argument, const Repository& repository,
                      std::set<Input>& out);
 
 }  // namespace pravo::affected

@@ -7,8 +7,8 @@
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/documents.h"
 #include "tools/driver/compile/choose_dialect.h"
-#include "tools/driver/estate/link_resolver.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/link_resolver.h"
+#include "tools/driver/repository/pattern.h"
 
 namespace pravo::affected {
 
@@ -76,7 +76,7 @@ std::vector<Survey> compare_with_former_environments(std::vector<Survey>& survey
   FormerFiles former(repository);
   bool has_new_settings = false;
   for (const auto& [path, change] : repository.changes)
-    has_new_settings |= estate::last_name(path) == settings::kSettingsFileName && former.restore(path);
+    has_new_settings |= repository::last_name(path) == settings::kSettingsFileName && former.restore(path);
   std::map<std::string, std::vector<Survey*>> by_directory;
   for (Survey& survey : surveys)
     if (!survey.is_library && !repository.changes.empty() && (has_new_settings || survey.environment))
@@ -97,8 +97,8 @@ std::vector<Survey> compare_with_former_environments(std::vector<Survey>& survey
     }
     if (!may_have_moved || then.root.is_excluded || is_new_root(directory, repository)) continue;
     for (Survey& old : former.read([&] { return survey_directory(directory, repository, ""); }))
-      if (std::ranges::none_of(surveys,
-                               [&](const Survey& one) { return estate::is_same_address(one.written, old.written); }))
+      if (std::ranges::none_of(
+              surveys, [&](const Survey& one) { return repository::is_same_address(one.written, old.written); }))
         out.push_back(std::move(old));
   }
   return out;

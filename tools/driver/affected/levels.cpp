@@ -18,11 +18,12 @@ Levels find_levels(const std::vector<bool>& listed, const std::vector<Dependency
   };
   const Graph all = graph_of([](const Dependency&) { return true; });
   const Components groups(all);
-  const Components likely(graph_of([](const Dependency& one) { return one.evidence != estate::Evidence::Possible; }));
+  const Components likely(
+      graph_of([](const Dependency& one) { return one.evidence != repository::Evidence::Possible; }));
   const Graph sure = graph_of([&](const Dependency& one) {
-    const bool is_usable_guess = one.evidence == estate::Evidence::Likely &&
+    const bool is_usable_guess = one.evidence == repository::Evidence::Likely &&
                                  likely.component_of(one.consumer) != likely.component_of(one.producer);
-    return (one.evidence == estate::Evidence::Certain || is_usable_guess) &&
+    return (one.evidence == repository::Evidence::Certain || is_usable_guess) &&
            groups.component_of(one.consumer) == groups.component_of(one.producer);
   });
   const Components parts(sure);

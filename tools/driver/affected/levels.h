@@ -5,14 +5,14 @@
 #include <cstdint>
 #include <vector>
 
-#include "tools/driver/estate/link_resolver.h"
+#include "tools/driver/repository/link_resolver.h"
 
 namespace pravo::affected {
 
 struct Dependency {
   uint32_t consumer;
   uint32_t producer;
-  estate::Evidence evidence;
+  repository::Evidence evidence;
 };
 
 struct Levels {

@@ -5,7 +5,7 @@
 
 #include "frontend/terraform/load/files.h"
 #include "ir/functions/glob.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
 namespace pravo::affected {
 
@@ -23,13 +23,13 @@ bool may_read(const Survey& reader, const Survey& writer) {
 }  // namespace
 
 std::vector<Link> find_links(const std::vector<const Survey*>& roots) {
-  std::vector<estate::StateAddress> written;
+  std::vector<repository::StateAddress> written;
   written.reserve(roots.size());
   for (const Survey* root : roots) written.push_back(root->written);
   std::vector<Link> out;
   for (uint32_t consumer = 0; consumer < roots.size(); ++consumer) {
     std::map<uint32_t, Link> by_producer;
-    const auto add = [&](size_t index, estate::Evidence evidence, std::string_view block) {
+    const auto add = [&](size_t index, repository::Evidence evidence, std::string_view block) {
       const auto producer = static_cast<uint32_t>(index);
       if (producer == consumer) return;
       const Link link{{consumer, producer, evidence}, block};
@@ -38,12 +38,12 @@ std::vector<Link> find_links(const std::vector<const Survey*>& roots) {
     };
     for (const std::string& pattern : roots[consumer]->dependencies)
       for (size_t i = 0; i < roots.size(); ++i)
-        if (estate::overlap(pattern, roots[i]->directory))
-          add(i, estate::is_exact(pattern) ? estate::Evidence::Certain : estate::Evidence::Possible, "");
-    for (const estate::StateRead& read : roots[consumer]->reads) {
-      const bool is_external = estate::is_external(read.address, roots[consumer]->external_states);
-      for (const estate::StateLink& link : estate::resolve_link(read.address, written))
-        if (link.evidence == estate::Evidence::Certain ||
+        if (repository::overlap(pattern, roots[i]->directory))
+          add(i, repository::is_exact(pattern) ? repository::Evidence::Certain : repository::Evidence::Possible, "");
+    for (const repository::StateRead& read : roots[consumer]->reads) {
+      const bool is_external = repository::is_external(read.address, roots[consumer]->external_states);
+      for (const repository::StateLink& link : repository::resolve_link(read.address, written))
+        if (link.evidence == repository::Evidence::Certain ||
             (!is_external && may_read(*roots[consumer], *roots[link.writer])))
           add(link.writer, link.evidence, read.block);
     }

@@ -12,8 +12,8 @@
 #include "tools/driver/affected/change_index.h"
 #include "tools/driver/check/find_roots.h"
 #include "tools/driver/compile/root_description.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::affected {
 
@@ -22,9 +22,9 @@ namespace {
 std::set<std::string> directories_with_sources(const std::set<std::string>& files) {
   std::set<std::string> out;
   for (const std::string& path : files) {
-    const std::string_view name = estate::last_name(path);
-    if (load::is_configuration_name(name) || estate::is_terragrunt_name(name) || name.ends_with(".cue"))
-      out.insert(estate::parent_of(path));
+    const std::string_view name = repository::last_name(path);
+    if (load::is_configuration_name(name) || repository::is_terragrunt_name(name) || name.ends_with(".cue"))
+      out.insert(repository::parent_of(path));
   }
   return out;
 }
@@ -48,7 +48,7 @@ void add_declared_neighbours(Selection& selection) {
   tops.erase("");
   for (const std::string& top : tops)
     for (const std::string& directory : driver::find_source_directories({top + "/..."}).directories)
-      selection.candidates.try_emplace(estate::without_links(directory));
+      selection.candidates.try_emplace(repository::without_links(directory));
 }
 
 }  // namespace
@@ -57,7 +57,7 @@ Scope::Scope(const std::string& argument)
     : written(argument), recursive(argument == "..." || argument.ends_with("/...")) {
   if (recursive) written.resize(std::max<size_t>(argument.size(), 5) - 4);
   absolute = load::join_path(load::real_path(".").value_or("/"), written);
-  directory = estate::without_links(absolute);
+  directory = repository::without_links(absolute);
 }
 
 bool Scope::selects(const std::string& path) const {
@@ -67,7 +67,7 @@ bool Scope::selects(const std::string& path) const {
 bool Scope::covers(const std::string& path) const {
   constexpr std::string_view kCaches[] = {"/.terraform/modules/", "/.terraform/providers/", "/.terragrunt-cache/",
                                           "/.terragrunt-stack/", "/cue.mod/"};
-  if (!recursive || !estate::is_within(path, directory)) return path == directory;
+  if (!recursive || !repository::is_within(path, directory)) return path == directory;
   const std::string below = path.substr(directory.size()) + "/";
   return std::ranges::none_of(kCaches, [&](std::string_view name) { return below.find(name) != std::string::npos; });
 }
@@ -81,12 +81,12 @@ Selection select_directories(const std::vector<Scope>& scopes, const Repository&
   const Scope everything(repository.top + "/...");
   for (const std::string& directory : known) {
     if (!everything.covers(directory)) continue;
-    Candidate& candidate = out.candidates[estate::without_links(directory)];
+    Candidate& candidate = out.candidates[repository::without_links(directory)];
     candidate.hidden = !everything.selects(directory);
     candidate.covered = std::ranges::any_of(scopes, [&](const Scope& scope) { return scope.covers(directory); });
   }
   for (const Scope& scope : scopes) {
-    if (!estate::is_within(scope.directory, repository.top)) {
+    if (!repository::is_within(scope.directory, repository.top)) {
       out.error = fmt::format("`{}` is outside the Git repository `{}`", scope.written, repository.top);
       return out;
     }
@@ -103,7 +103,7 @@ Selection select_directories(const std::vector<Scope>& scopes, const Repository&
       return out;
     }
     for (const std::string& directory : found) {
-      const std::string real = estate::without_links(directory);
+      const std::string real = repository::without_links(directory);
       Candidate& candidate = out.candidates[real];
       candidate.selected = candidate.covered = true;
       candidate.hidden = false;

@@ -15,8 +15,8 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "runtime/backend/kinds/kinds.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::affected {
 
@@ -71,8 +71,8 @@ std::map<std::string, SettingNames> changed_assignments(const Repository& reposi
   std::map<std::string, SettingNames> out;
   std::vector<std::string> edited;
   for (const auto& [path, change] : repository.changes) {
-    const std::string_view name = estate::last_name(path);
-    if (load::is_configuration_name(name) || estate::is_terragrunt_name(name) || name == "pravoc.hcl" ||
+    const std::string_view name = repository::last_name(path);
+    if (load::is_configuration_name(name) || repository::is_terragrunt_name(name) || name == "pravoc.hcl" ||
         name == ".terraform.lock.hcl")
       continue;
     std::string text;
@@ -113,7 +113,8 @@ bool fits_backend(const SharedSettings& file, const std::string& type) {
 bool SharedSettings::may_reach(const Survey& root) const {
   // Terragrunt's own files name the command line, and so does an environment.
   if (root.kind == "terragrunt" || root.environment) return false;
-  if (!owner.empty() && !estate::is_within(root.directory, owner)) return count_common(undeclared, root.variables) > 0;
+  if (!owner.empty() && !repository::is_within(root.directory, owner))
+    return count_common(undeclared, root.variables) > 0;
   if (root.has_backend && (is_backend_file(path) || fits_backend(*this, root.written.backend))) return true;
   if (is_variable_file(path) && owner.empty()) return !root.variables.empty();
   return may_set_variables && count_common(names, root.variables) > 0;

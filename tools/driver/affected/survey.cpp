@@ -17,8 +17,8 @@
 #include "tools/driver/check/used_directories.h"
 #include "tools/driver/compile/secret_text.h"
 #include "tools/driver/compile/settings_backend.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 #include "tools/driver/state/environment_guard.h"
 
 namespace pravo::affected {
@@ -63,12 +63,12 @@ class Surveyor {
     const std::string& directory = out_.directory;
     out_.inputs.insert({Input::Kind::Directory, directory, ""});
     for (std::string above = directory; above.size() > repository_.top.size();) {
-      above = estate::parent_of(above);
+      above = repository::parent_of(above);
       for (const std::string_view name : kInheritedFiles)
         out_.inputs.insert({Input::Kind::Guess, load::join_path(above, name), ""});
     }
-    if (estate::is_terragrunt_directory(directory))
-      add_unit(estate::read_terragrunt_unit(directory, repository_.top));
+    if (repository::is_terragrunt_directory(directory))
+      add_unit(repository::read_terragrunt_unit(directory, repository_.top));
     else
       add_configuration(directory, false);
     return std::move(out_);
@@ -76,7 +76,7 @@ class Surveyor {
 
  private:
   void depend_on_all(std::string why) {
-    out_.inputs.insert({Input::Kind::Guess, {estate::kAnyText}, ", and " + std::move(why)});
+    out_.inputs.insert({Input::Kind::Guess, {repository::kAnyText}, ", and " + std::move(why)});
   }
 
   void add_module_directory(const std::string& path) {
@@ -84,13 +84,13 @@ class Surveyor {
       out_.inputs.insert({Input::Kind::Directory, path, fmt::format(" in the module `{}`", repository_.shown(path))});
   }
 
-  void add_unit(const estate::TerragruntUnit& unit) {
+  void add_unit(const repository::TerragruntUnit& unit) {
     const std::string& directory = out_.directory;
     out_.kind = "terragrunt";
     for (const std::string& module : unit.modules) {
       add_module_directory(module);
-      const std::string real = estate::without_links(module);
-      if (!estate::is_terragrunt_directory(real)) out_.wrapped.insert(real);
+      const std::string real = repository::without_links(module);
+      if (!repository::is_terragrunt_directory(real)) out_.wrapped.insert(real);
       add_configuration(real, true);
       add_overlay(unit, real);
     }
@@ -108,18 +108,19 @@ class Surveyor {
     if (unit.opaque) depend_on_all("it is not known which files Terragrunt reads for the unit");
     if (unit.generates_state_read) out_.reads.push_back({{}, "generate"});
     for (const std::string& file : unit.includes)
-      if (estate::is_terragrunt_name(estate::last_name(file)) && estate::is_within(directory, estate::parent_of(file)))
-        out_.wrapped.insert(estate::parent_of(file));
+      if (repository::is_terragrunt_name(repository::last_name(file)) &&
+          repository::is_within(directory, repository::parent_of(file)))
+        out_.wrapped.insert(repository::parent_of(file));
     for (const std::string& file : unit.files)
       out_.inputs.insert({Input::Kind::Read, file, ", and Terragrunt may read it for the unit"});
     Argument argument{"", "", {directory}, ", and a value of the unit may name it"};
     argument.starts.insert(argument.starts.end(), unit.modules.begin(), unit.modules.end());
-    for (const estate::Shape& value : unit.values) add_named_paths(value, argument, repository_, out_.inputs);
+    for (const repository::Shape& value : unit.values) add_named_paths(value, argument, repository_, out_.inputs);
     out_.dependencies = unit.dependencies;
   }
 
   // Loads a module again, as Terragrunt runs it.
-  void add_overlay(const estate::TerragruntUnit& unit, const std::string& module) {
+  void add_overlay(const repository::TerragruntUnit& unit, const std::string& module) {
     const UnitOverlay overlay = unit_overlay(unit, out_.directory, module, repository_);
     if (overlay.may_hide_calls) depend_on_all("a file that Terragrunt generates may call any module");
     if (!overlay.files.empty()) {
@@ -130,7 +131,7 @@ class Surveyor {
     // The unit may supply any file that is looked for in the module.
     std::set<Input> supplied;
     for (const Input& input : out_.inputs)
-      if (input.pattern.starts_with(module + '/') && !estate::is_within(input.pattern, out_.directory))
+      if (input.pattern.starts_with(module + '/') && !repository::is_within(input.pattern, out_.directory))
         supplied.insert({input.kind, out_.directory + input.pattern.substr(module.size()), input.how});
     for (const Input& input : supplied)
       if (input.kind == Input::Kind::Directory) out_.modules.insert(input.pattern);
@@ -150,7 +151,7 @@ class Surveyor {
     if (c->is_specification() && !in_unit) out_.kind = "specification";
     if (!c->configuration->readable()) return;
     if (whole || (c->is_terraform() && c->terraform().root().backend))
-      out_.written = estate::written_state(*c, directory, environment);
+      out_.written = repository::written_state(*c, directory, environment);
     for (std::string& used : driver::used_directories(*c)) out_.modules.insert(std::move(used));
     if (c->is_terraform()) add_terraform(*c, directory, in_unit);
     const bool has_tags = !c->is_terraform() && add_specification(directory);
@@ -164,13 +165,13 @@ class Surveyor {
     if (!c->program || c->program->bodies.empty()) return;
     Diagnostics of_values;
     if (environment != nullptr) options.variables = environment->variable_arguments(directory);
-    estate::ProgramShapes shapes(
+    repository::ProgramShapes shapes(
         *c->program, directory,
         c->is_terraform() ? c->configuration->read_inputs(options.variables, nullptr, of_values) : frontend::Inputs(),
         repository_.working_directory);
     if (environment != nullptr && !of_values.has_errors()) shapes.fix_environment(environment->fixed_workspace());
     add_program_reads(shapes, c->sources, repository_, out_.inputs);
-    for (estate::StateRead& read : estate::read_states(shapes)) out_.reads.push_back(std::move(read));
+    for (repository::StateRead& read : repository::read_states(shapes)) out_.reads.push_back(std::move(read));
   }
 
   void note_failure(const driver::Compilation& c, const std::string& directory, bool in_unit) {
@@ -221,7 +222,7 @@ class Surveyor {
     if (!c->configuration->readable() || !c->is_terraform()) return;
     for (const auto& tested : c->terraform().test_modules)
       for (const load::Module& module : tested->modules)
-        if (estate::is_within(module.canonical, out_.directory + "/tests")) out_.modules.insert(module.canonical);
+        if (repository::is_within(module.canonical, out_.directory + "/tests")) out_.modules.insert(module.canonical);
   }
 
   // Returns whether it has tags that no environment sets.
@@ -233,7 +234,7 @@ class Surveyor {
     if (!sources.has_tags || (out_.environment && !out_.environment->tags.empty())) return false;
     if (sources.reads_states) out_.reads.push_back({{}, "#RemoteOutputs"});
     for (const std::string& path : sources.outer_paths)
-      out_.inputs.insert({Input::Kind::Read, estate::absolute_pattern(directory, path),
+      out_.inputs.insert({Input::Kind::Read, repository::absolute_pattern(directory, path),
                           ", and the specification may name it with other tags"});
     return true;
   }
@@ -257,8 +258,8 @@ std::vector<Survey> survey_directory(const std::string& directory, const Reposit
       survey.foreign_files.merge(files_of_environment(other, directory));
     // Every environment loads these, whichever names them.
     std::erase_if(survey.foreign_files, [&](const std::string& path) {
-      return estate::parent_of(path) == directory &&
-             (estate::last_name(path).starts_with("terraform.") || path.find(".auto.") != std::string::npos);
+      return repository::parent_of(path) == directory &&
+             (repository::last_name(path).starts_with("terraform.") || path.find(".auto.") != std::string::npos);
     });
     for (const std::string& path : files_of_environment(environment, directory))
       survey.inputs.insert({Input::Kind::Read, path, ""});

@@ -8,7 +8,7 @@
 
 #include "tools/driver/affected/input.h"
 #include "tools/driver/affected/repository.h"
-#include "tools/driver/estate/state_links.h"
+#include "tools/driver/repository/state_links.h"
 
 namespace pravo::affected {
 
@@ -30,8 +30,8 @@ struct Survey {
   bool configures_backend = false;    // its `backend` block is not empty
   std::set<std::string> variables;
   std::set<Input> inputs;
-  estate::StateAddress written;
-  std::vector<estate::StateRead> reads;
+  repository::StateAddress written;
+  std::vector<repository::StateRead> reads;
   std::set<std::string> dependencies;  // patterns of the directories of Terragrunt units
   std::set<std::string> modules;       // that it calls, imports, or runs in its tests
   std::set<std::string> wrapped;       // a Terragrunt unit's source and includes, which are never roots themselves

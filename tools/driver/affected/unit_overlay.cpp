@@ -10,7 +10,7 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
 namespace pravo::affected {
 
@@ -24,11 +24,11 @@ bool has_valid_syntax(const std::string& path, const std::string& text) {
 }
 
 // Most templates with loops and conditions only write providers, and must not tie their units to every module.
-bool may_generate_call(const estate::TerragruntUnit& unit, const estate::GeneratedFile& file) {
+bool may_generate_call(const repository::TerragruntUnit& unit, const repository::GeneratedFile& file) {
   const llvm::Regex call(R"(module[[:blank:]]*\\?"|module[[:blank:]]+[^[:space:]=]+[[:blank:]]*\{)");
   const bool is_unknown = file.text.find('{') == std::string::npos;
   const auto may_supply_call = [&](const std::string& path) {
-    if (!estate::is_exact(path)) return is_unknown;
+    if (!repository::is_exact(path)) return is_unknown;
     if (load::file_kind(path) != load::FileKind::Regular) return false;
     const std::string text = load::read_file(path).text;
     return call.match(text) ||
@@ -39,8 +39,8 @@ bool may_generate_call(const estate::TerragruntUnit& unit, const estate::Generat
 
 }  // namespace
 
-UnitOverlay unit_overlay(const estate::TerragruntUnit& unit, const std::string& directory, const std::string& module,
-                         const Repository& repository) {
+UnitOverlay unit_overlay(const repository::TerragruntUnit& unit, const std::string& directory,
+                         const std::string& module, const Repository& repository) {
   UnitOverlay out;
   const std::string start = directory + '/';
   for (auto at = repository.files.lower_bound(start);
@@ -51,13 +51,13 @@ UnitOverlay unit_overlay(const estate::TerragruntUnit& unit, const std::string& 
       out.files[driver::resolved_path(module + below)] = std::make_shared<const std::string>(load::read_file(*at).text);
   }
   for (const auto& [label, file] : unit.generated) {
-    const bool has_any_suffix = !file.path.empty() && estate::is_hole(file.path.back());
+    const bool has_any_suffix = !file.path.empty() && repository::is_hole(file.path.back());
     const std::string name = file.path + (has_any_suffix ? ".tf" : "");
     if (!load::is_configuration_name(name)) continue;
     const std::string path = driver::resolved_path(
-        load::join_path(module, estate::is_exact(name) ? name : label + std::string(estate::last_name(name))));
+        load::join_path(module, repository::is_exact(name) ? name : label + std::string(repository::last_name(name))));
     if (file.yields && (out.files.contains(path) || load::file_kind(path) != load::FileKind::Missing)) continue;
-    auto [text, may_hide_declarations] = estate::approximate_text(file);
+    auto [text, may_hide_declarations] = repository::approximate_text(file);
     const bool is_valid = has_valid_syntax(path, text);
     if (is_valid) out.files[path] = std::make_shared<const std::string>(std::move(text));
     out.may_hide_calls |= (may_hide_declarations || !is_valid) && may_generate_call(unit, file);

@@ -5,7 +5,7 @@
 
 #include "tools/driver/affected/repository.h"
 #include "tools/driver/check/documents.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::affected {
 
@@ -15,7 +15,7 @@ struct UnitOverlay {
 };
 
 // Of the unit in `directory`. `module` is its source, or `directory` itself.
-UnitOverlay unit_overlay(const estate::TerragruntUnit& unit, const std::string& directory, const std::string& module,
-                         const Repository& repository);
+UnitOverlay unit_overlay(const repository::TerragruntUnit& unit, const std::string& directory,
+                         const std::string& module, const Repository& repository);
 
 }  // namespace pravo::affected

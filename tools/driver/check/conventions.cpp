@@ -13,7 +13,7 @@
 #include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/check/lint_settings.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
 namespace pravo::driver {
 
@@ -29,7 +29,7 @@ SourceRange place_for_settings(const Compilation& c, const load::Module& module)
       if (tree.child_count(item) == 0) continue;
       const SourceRange name = tree.range(tree.child(item, 0));
       if (llvm::StringRef(c.sources.text(name)).trim('"') == "terraform") return name;
-      if (!place.valid() || (i == 0 && estate::last_name(c.sources.name(tree.file)) == "main.tf")) place = name;
+      if (!place.valid() || (i == 0 && repository::last_name(c.sources.name(tree.file)) == "main.tf")) place = name;
     }
   }
   return place;
@@ -134,8 +134,8 @@ void check_conventions(Compilation& compilation) {
   Diagnostics reported_later;
   LintSettings settings(root, sources, names, reported_later);
   for (const load::Module& module : configuration.modules) {
-    if (module.files.empty() || estate::is_within(module.canonical, installed) ||
-        estate::is_within(load::join_path(root, module.directory), installed))
+    if (module.files.empty() || repository::is_within(module.canonical, installed) ||
+        repository::is_within(load::join_path(root, module.directory), installed))
       continue;
     for (const Convention& convention : kConventions)
       if (settings.is_enabled(module.canonical, diagnostic_id(convention.kind), convention.tflint_rule))

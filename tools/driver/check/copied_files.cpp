@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/estate/module_units.h"
+#include "tools/driver/repository/module_units.h"
 
 namespace pravo::driver {
 
@@ -15,10 +15,10 @@ void excuse_copied_declarations(Compilation& compilation) {
     if (d.kind.has(diag::kUnused)) files.insert(d.range.file);
   if (files.empty()) return;
   const std::string& directory = compilation.terraform().root().canonical;
-  const std::string top = estate::repository_top(directory);
+  const std::string top = repository::repository_top(directory);
   if (top.empty()) return;
   std::erase_if(files, [&](FileId file) {
-    return !estate::is_read_by_unit(load::join_path(directory, compilation.sources.name(file)), top);
+    return !repository::is_read_by_unit(load::join_path(directory, compilation.sources.name(file)), top);
   });
   if (files.empty()) return;
   Diagnostics kept;

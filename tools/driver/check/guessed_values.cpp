@@ -16,8 +16,8 @@
 #include "ir/diagnostics/repository.h"
 #include "ir/program/target.h"
 #include "ir/value/convert.h"
-#include "tools/driver/estate/discovery.h"
-#include "tools/driver/estate/module_units.h"
+#include "tools/driver/repository/discovery.h"
+#include "tools/driver/repository/module_units.h"
 
 namespace pravo::driver {
 
@@ -67,7 +67,7 @@ class ValueGuesser {
 
   std::vector<GuessedValues> run() {
     if (root_.variables.empty()) return {};
-    estate::Discovery found = estate::discover_environments(c_);
+    repository::Discovery found = repository::discover_environments(c_);
     for (const RootEnvironment& environment : found.environments)
       if (!environment.var_files.empty() && !add_files(environment))
         found.unassigned.push_back(environment.var_files.back());
@@ -105,12 +105,12 @@ class ValueGuesser {
   }
 
   void add_units() {
-    const std::string top = estate::repository_top(root_.canonical);
+    const std::string top = repository::repository_top(root_.canonical);
     std::vector<std::string> units;
     if (load::file_kind(root_.canonical + "/terragrunt.hcl") == load::FileKind::Regular)
       units = {root_.canonical};
     else if (!top.empty() && (!root_.backend || root_.backend->config.attributes.empty()))
-      units = estate::units_of_module(root_.canonical, top);
+      units = repository::units_of_module(root_.canonical, top);
     std::vector<std::string> partial;
     for (const std::string& unit : units) {
       const std::string name = seen_.emplace_back(relative_path(top.empty() ? unit : top, unit));
@@ -189,7 +189,7 @@ std::vector<GuessedValues> guess_values(Compilation& compilation, const RootOpti
 void note_undeclared_files(Compilation& c, const std::vector<RootEnvironment>& declared) {
   const load::Module& root = c.terraform().root();
   std::set<std::string> files;
-  for (const RootEnvironment& found : estate::discover_environments(c).environments)
+  for (const RootEnvironment& found : repository::discover_environments(c).environments)
     for (const std::string& path : found.var_files)
       if (!path.starts_with("..")) files.insert(path);
   for (const RootEnvironment& one : declared)

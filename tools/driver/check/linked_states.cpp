@@ -13,8 +13,8 @@
 #include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/repository.h"
 #include "tools/driver/check/suppress.h"
-#include "tools/driver/estate/link_resolver.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/link_resolver.h"
+#include "tools/driver/repository/pattern.h"
 
 namespace pravo::driver {
 
@@ -29,10 +29,10 @@ ExportedSecret as_read(ExportedSecret secret, const StateUse& read, const StateS
 }
 
 // A finding must be right, so it takes evidence for one root and for no other.
-std::optional<size_t> only_writer(const std::vector<estate::StateLink>& links, const std::vector<size_t>& owners) {
+std::optional<size_t> only_writer(const std::vector<repository::StateLink>& links, const std::vector<size_t>& owners) {
   std::set<size_t> found;
-  for (const estate::StateLink& link : links)
-    if (link.evidence != estate::Evidence::Possible) found.insert(owners[link.writer]);
+  for (const repository::StateLink& link : links)
+    if (link.evidence != repository::Evidence::Possible) found.insert(owners[link.writer]);
   return found.size() == 1 ? std::optional(*found.begin()) : std::nullopt;
 }
 
@@ -41,10 +41,10 @@ Diagnostics shared_states_of(const StateSummary& root, std::span<const StateSumm
   for (const StateSummary& other : earlier)
     for (size_t a = 0; a < root.environments.size(); ++a)
       for (size_t b = 0; b < other.environments.size(); ++b)
-        if (out.empty() && estate::is_same_state(root.written[a], other.written[b]))
+        if (out.empty() && repository::is_same_state(root.written[a], other.written[b]))
           out.emit({}, diag::EnvironmentConflict,
-                   estate::shared_state_text(with_environment(other.directory, other.environments[b].name),
-                                             with_environment(root.directory, root.environments[a].name)));
+                   repository::shared_state_text(with_environment(other.directory, other.environments[b].name),
+                                                 with_environment(root.directory, root.environments[a].name)));
   return out;
 }
 
@@ -145,7 +145,7 @@ LinkedStates::LinkedStates(std::vector<StateSummary> summaries)
   std::map<std::string_view, size_t> units;
   for (size_t i = 0; i < summaries_.size(); ++i)
     if (summaries_[i].is_unit) units.emplace(summaries_[i].real, i);
-  std::vector<estate::StateAddress> written;
+  std::vector<repository::StateAddress> written;
   std::vector<size_t> owners;
   for (size_t i = 0; i < summaries_.size(); ++i) {
     StateSummary& summary = summaries_[i];
@@ -161,7 +161,8 @@ LinkedStates::LinkedStates(std::vector<StateSummary> summaries)
       std::optional<size_t>& writer = links_[i].emplace_back();
       if (read.kind == StateUse::Kind::Dependency) {
         if (const auto unit = units.find(read.unit); unit != units.end()) writer = unit->second;
-      } else if (const std::optional<size_t> found = only_writer(estate::resolve_link(read.address, written), owners)) {
+      } else if (const std::optional<size_t> found =
+                     only_writer(repository::resolve_link(read.address, written), owners)) {
         // `terraform_remote_state` cannot read the state of a specification.
         if (read.kind != StateUse::Kind::RemoteState || !summaries_[*found].is_specification) writer = found;
       }
@@ -181,8 +182,8 @@ std::set<std::string> LinkedStates::unlinked_directories() const {
   for (size_t i = 0; i < summaries_.size(); ++i) {
     for (size_t n = 0; n < links_[i].size(); ++n) {
       if (links_[i][n]) continue;
-      out.insert(estate::parent_of(summaries_[i].reads[n].place.path));
-      for (const OutputUse& use : summaries_[i].reads[n].outputs) out.insert(estate::parent_of(use.place.path));
+      out.insert(repository::parent_of(summaries_[i].reads[n].place.path));
+      for (const OutputUse& use : summaries_[i].reads[n].outputs) out.insert(repository::parent_of(use.place.path));
     }
   }
   return out;

@@ -11,8 +11,8 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
-#include "tools/driver/estate/module_units.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/module_units.h"
+#include "tools/driver/repository/pattern.h"
 
 namespace pravo::driver {
 
@@ -29,7 +29,7 @@ std::string absent_submodule(const std::string& path, const std::string& top) {
     std::string name = value.trim().trim('"').str();
     const std::string directory = load::join_path(top, name);
     if (std::error_code ignored;
-        estate::is_within(path, directory) && load::directory_entries(directory, ignored).empty())
+        repository::is_within(path, directory) && load::directory_entries(directory, ignored).empty())
       return name;
   }
   return {};
@@ -69,7 +69,7 @@ void relax_missing_submodules(Compilation& compilation) {
       if (!source.is_local()) continue;
       const std::string path = load::join_path(module.canonical, source.path);
       const std::string package = absent_package(path, compilation.terraform().root());
-      const std::string submodule = absent_submodule(path, estate::repository_top(module.canonical));
+      const std::string submodule = absent_submodule(path, repository::repository_top(module.canonical));
       if (package.empty() && submodule.empty()) continue;
       call.status = load::ModuleStatus::NotInstalled;
       call.target = UINT32_MAX;

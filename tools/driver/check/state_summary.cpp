@@ -9,10 +9,10 @@
 #include "ir/program/walk.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/check/real_paths.h"
-#include "tools/driver/estate/output_references.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/terragrunt_dependencies.h"
-#include "tools/driver/estate/unit_cache.h"
+#include "tools/driver/repository/output_references.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/terragrunt_dependencies.h"
+#include "tools/driver/repository/unit_cache.h"
 
 namespace pravo::driver {
 
@@ -26,9 +26,9 @@ StateSummary summary_for(const std::string& directory) {
 }
 
 std::vector<OutputUse> output_uses(const SourceManager& sources, const std::string& prefix,
-                                   const std::vector<estate::OutputReference>& references) {
+                                   const std::vector<repository::OutputReference>& references) {
   std::vector<OutputUse> out;
-  for (const estate::OutputReference& reference : references) {
+  for (const repository::OutputReference& reference : references) {
     out.push_back({reference.output, file_place(sources, prefix, reference.range), reference.optional, {}});
     for (const auto& [name, range] : reference.exports)
       out.back().exports.emplace_back(name, file_place(sources, prefix, range));
@@ -36,16 +36,17 @@ std::vector<OutputUse> output_uses(const SourceManager& sources, const std::stri
   return out;
 }
 
-void add_reads_of_shapes(const Compilation& compilation, estate::ProgramShapes& shapes, StateSummary& summary) {
+void add_reads_of_shapes(const Compilation& compilation, repository::ProgramShapes& shapes, StateSummary& summary) {
   const Program& program = shapes.program();
-  std::vector<estate::StateRead> reads = estate::read_states(shapes);
-  const auto block_of = [&](const estate::StateRead& read) {
+  std::vector<repository::StateRead> reads = repository::read_states(shapes);
+  const auto block_of = [&](const repository::StateRead& read) {
     return resource_of(shapes.modules().body(read.module), read.inst);
   };
-  std::erase_if(reads, [&](const estate::StateRead& read) {
+  std::erase_if(reads, [&](const repository::StateRead& read) {
     return block_of(read)->mode != ResourceMode::Data || program.text(block_of(read)->type) == "tfe_outputs";
   });
-  const std::vector<std::vector<estate::OutputReference>> references = estate::find_output_references(shapes, reads);
+  const std::vector<std::vector<repository::OutputReference>> references =
+      repository::find_output_references(shapes, reads);
   for (size_t i = 0; i < reads.size(); ++i)
     summary.reads.push_back(
         {compilation.is_specification() ? StateUse::Kind::RemoteOutputs : StateUse::Kind::RemoteState,
@@ -56,7 +57,7 @@ void add_reads_of_shapes(const Compilation& compilation, estate::ProgramShapes& 
 
 std::string repository_top_of(std::string directory) {
   while (directory != "/" && load::file_kind(load::join_path(directory, ".git")) == load::FileKind::Missing)
-    directory = estate::parent_of(directory);
+    directory = repository::parent_of(directory);
   return directory;
 }
 
@@ -74,22 +75,22 @@ StateSummary summarise_loaded_root(CheckedRoot& root) {
   if (out.real.empty() || root.library || !compilation.configuration->readable()) return out;
   out.environments = described_root(compilation, root.directory).root.environments;
   for (const RootEnvironment& one : out.environments)
-    out.written.push_back(estate::written_state(compilation, out.real, &one));
-  if (out.written.empty()) out.written = {estate::written_state(compilation, out.real, nullptr)};
+    out.written.push_back(repository::written_state(compilation, out.real, &one));
+  if (out.written.empty()) out.written = {repository::written_state(compilation, out.real, nullptr)};
   out.configurations = {root.directory};
   out.is_specification = compilation.is_specification();
   return out;
 }
 
 void add_state_reads(const Compilation& compilation, StateSummary& summary) {
-  if (summary.real.empty() || !compilation.program || !estate::reads_states(*compilation.program)) return;
+  if (summary.real.empty() || !compilation.program || !repository::reads_states(*compilation.program)) return;
   if (summary.environments.empty() || compilation.is_specification()) {
-    estate::ProgramShapes shapes(*compilation.program, summary.real, {});
+    repository::ProgramShapes shapes(*compilation.program, summary.real, {});
     return add_reads_of_shapes(compilation, shapes, summary);
   }
   for (const RootEnvironment& environment : summary.environments) {
     Diagnostics reported_before;
-    estate::ProgramShapes shapes(
+    repository::ProgramShapes shapes(
         *compilation.program, summary.real,
         compilation.configuration->read_inputs(environment.variable_arguments(summary.real), nullptr, reported_before));
     shapes.fix_environment(environment.fixed_workspace());
@@ -100,7 +101,7 @@ void add_state_reads(const Compilation& compilation, StateSummary& summary) {
 std::vector<std::string> find_linked_units(const std::vector<std::string>& hcl_files, bool has_readers) {
   std::set<std::string> units;
   for (const std::string& file : hcl_files)
-    if (estate::last_name(file) == "terragrunt.hcl") units.insert(runtime::directory_of(file));
+    if (repository::last_name(file) == "terragrunt.hcl") units.insert(runtime::directory_of(file));
   const auto names_outputs = [](const std::string& file) {
     return load::file_kind(file) == load::FileKind::Regular &&
            load::read_file(file).text.find(".outputs") != std::string::npos;
@@ -113,17 +114,17 @@ StateSummary summarise_unit(const std::string& directory) {
   StateSummary out = summary_for(directory);
   if (out.real.empty()) return out;
   out.is_unit = true;
-  const auto kept = estate::UnitCache::read(out.real, repository_top_of(out.real));
-  const estate::TerragruntUnit& unit = *kept;
+  const auto kept = repository::UnitCache::read(out.real, repository_top_of(out.real));
+  const repository::TerragruntUnit& unit = *kept;
   if (unit.unreadable || unit.opaque) return out;
   SourceManager sources;
-  const estate::UnitOutputs outputs = estate::read_unit_outputs(out.real, unit, sources);
+  const repository::UnitOutputs outputs = repository::read_unit_outputs(out.real, unit, sources);
   if (unit.state) out.written = {*unit.state};
   // Terragrunt copies the files of the unit over those of its source.
   if (unit.modules.size() == 1) out.configurations.push_back(*unit.modules.begin());
   if (has_sources(out.real) && !unit.modules.contains(out.real)) out.configurations.push_back(out.real);
   out.has_other_outputs = outputs.generates_outputs || (unit.has_source && unit.modules.size() != 1);
-  for (const estate::UnitDependency& dependency : outputs.dependencies)
+  for (const repository::UnitDependency& dependency : outputs.dependencies)
     out.reads.push_back({StateUse::Kind::Dependency,
                          {},
                          dependency.directory,

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "tools/driver/check/check_root.h"
-#include "tools/driver/estate/state_links.h"
+#include "tools/driver/repository/state_links.h"
 
 namespace pravo::driver {
 
@@ -22,7 +22,7 @@ struct FilePlace {
 // `prefix` leads to the directory that the names of the sources are relative to.
 FilePlace file_place(const SourceManager& sources, const std::string& prefix, SourceRange range);
 
-// As estate::OutputReference.
+// As repository::OutputReference.
 struct OutputUse {
   std::string output;
   FilePlace place;
@@ -37,8 +37,8 @@ struct StateUse {
     Dependency,     // gets every output, and stores none by itself
   };
   Kind kind = Kind::RemoteState;
-  estate::StateAddress address;  // not of a dependency
-  std::string unit;              // of a dependency: the real directory, if it is known
+  repository::StateAddress address;  // not of a dependency
+  std::string unit;                  // of a dependency: the real directory, if it is known
   std::string block;
   FilePlace place;
   std::vector<OutputUse> outputs;
@@ -48,9 +48,9 @@ struct StateSummary {
   std::string directory;  // as it is reported
   std::string real;
   std::vector<RootEnvironment> environments;
-  std::vector<estate::StateAddress> written;  // of each, or one without them
-  std::vector<std::string> configurations;    // the directories that declare its outputs
-  bool has_other_outputs = false;             // possibly
+  std::vector<repository::StateAddress> written;  // of each, or one without them
+  std::vector<std::string> configurations;        // the directories that declare its outputs
+  bool has_other_outputs = false;                 // possibly
   bool is_unit = false;
   bool is_specification = false;
   std::vector<StateUse> reads;

@@ -14,9 +14,9 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/self_contained.h"
-#include "tools/driver/estate/module_units.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/unit_cache.h"
+#include "tools/driver/repository/module_units.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/unit_cache.h"
 
 namespace pravo::driver {
 
@@ -24,7 +24,7 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
                              const std::function<std::unique_ptr<Compilation>()>& load, bool for_fixes) {
   added_.directory = compilation->terraform().root().canonical;
   const std::string& directory = added_.directory;
-  const std::string top = estate::repository_top(directory);
+  const std::string top = repository::repository_top(directory);
   const bool is_unit = load::file_kind(load::join_path(directory, "terragrunt.hcl")) == load::FileKind::Regular;
   if (!is_unit && top.empty()) return;
   if (is_unit) add_unit(directory, top.empty() ? directory : top);
@@ -34,7 +34,7 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
     return;
   }
   if (!is_unit)
-    for (const std::string& unit : estate::units_of_module(directory, top)) add_unit(unit, top);
+    for (const std::string& unit : repository::units_of_module(directory, top)) add_unit(unit, top);
   if (!added_.files.empty()) {
     const load::ScopedAddedFiles scope(&added_);
     compilation = load();
@@ -47,8 +47,8 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
 }
 
 void TerragruntFiles::add_unit(const std::string& directory, const std::string& top) {
-  const auto kept = estate::UnitCache::read(directory, top);
-  const estate::TerragruntUnit& unit = *kept;
+  const auto kept = repository::UnitCache::read(directory, top);
+  const repository::TerragruntUnit& unit = *kept;
   units_.push_back(directory);
   incomplete_ |= unit.unreadable || unit.opaque;
   for (const auto& [label, file] : unit.generated) add_file(file);
@@ -62,10 +62,10 @@ void TerragruntFiles::add_unit(const std::string& directory, const std::string& 
       add_file({name, load::read_file(path).text, false, {}});
 }
 
-void TerragruntFiles::add_file(const estate::GeneratedFile& file) {
+void TerragruntFiles::add_file(const repository::GeneratedFile& file) {
   // Each unit of a module may have its own version of a file.
   constexpr size_t kMostFiles = 200;
-  if (!estate::is_exact(file.path) && estate::is_hole(file.path.back())) {
+  if (!repository::is_exact(file.path) && repository::is_hole(file.path.back())) {
     incomplete_ = true;
     return;
   }
@@ -74,7 +74,7 @@ void TerragruntFiles::add_file(const estate::GeneratedFile& file) {
   if (file.yields && load::file_kind(load::join_path(added_.directory, name)) != load::FileKind::Missing) return;
   // Most units of a module generate the same files.
   if (!seen_texts_.insert(file.text).second) return;
-  auto [text, may_hide_declarations] = estate::approximate_text(file);
+  auto [text, may_hide_declarations] = repository::approximate_text(file);
   incomplete_ |= may_hide_declarations;
   if (std::ranges::count(added_.files, text, &load::AddedFiles::File::text) > 0) return;
   if (added_.files.size() == kMostFiles) {

@@ -10,9 +10,9 @@
 #include "frontend/terraform/load/added_files.h"
 #include "tools/driver/compile/compile.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 struct GeneratedFile;
-}  // namespace pravo::estate
+}  // namespace pravo::repository
 
 namespace pravo::driver {
 
@@ -39,7 +39,7 @@ class TerragruntFiles {
   };
 
   void add_unit(const std::string& directory, const std::string& top);
-  void add_file(const estate::GeneratedFile& file);
+  void add_file(const repository::GeneratedFile& file);
   // Null for a range in any other file.
   const Origin* origin_of(SourceRange range) const;
   bool mentions(const std::string& address) const;

@@ -3,7 +3,7 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/estate/syntax_shapes.h"
+#include "tools/driver/repository/syntax_shapes.h"
 
 namespace pravo::driver {
 
@@ -20,12 +20,12 @@ std::optional<TflintSettings> read_tflint_settings(const std::string& directory)
   Diagnostics diags;
   const hcl::SyntaxTree tree = hcl::parse_native(sources, sources.add(path, load::read_file(path).text), diags);
   if (diags.has_errors() || !tree.root) return std::nullopt;
-  estate::SyntaxShapes shapes(sources, tree, directory);
+  repository::SyntaxShapes shapes(sources, tree, directory);
   TflintSettings out;
   for (uint32_t i = 0; i < tree.child_count(tree.root); ++i) {
     const hcl::NodeId block = tree.child(tree.root, i);
     if (tree.kind(block) != hcl::NodeKind::Block) continue;
-    const estate::Shape body = shapes.of(block);
+    const repository::Shape body = shapes.of(block);
     const auto is_true = [&](const std::string& argument) { return body.at(argument).texts().contains("true"); };
     std::string label;
     if (tree.child_count(block) > 2) hcl::literal_text(sources, tree, tree.child(block, 1), &label);

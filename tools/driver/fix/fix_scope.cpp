@@ -6,7 +6,7 @@
 
 #include "tools/driver/check/documents.h"
 #include "tools/driver/check/real_paths.h"
-#include "tools/driver/estate/module_units.h"
+#include "tools/driver/repository/module_units.h"
 
 namespace pravo::driver {
 
@@ -32,7 +32,7 @@ FixScope::FixScope(const std::vector<std::string>& directories, const std::strin
   for (const std::string& directory : directories)
     if (std::string real = resolve_links(directory); !real.empty()) directories_.push_back(std::move(real));
   for (const std::string& directory : directories_) {
-    const std::string repository = estate::repository_top(directory);
+    const std::string repository = repository::repository_top(directory);
     tops_.insert(repository.empty() ? directory : repository);
   }
   if (data_directory.empty()) return;
@@ -57,15 +57,16 @@ bool FixScope::is_linked(const std::string& file) {
     link_targets_.emplace();
     for (const std::string& top : tops_) {
       add_link_targets(top, INT_MAX, *link_targets_);
-      if (estate::repository_top(top).empty()) add_link_targets(parent_directory(top), 1, *link_targets_);
+      if (repository::repository_top(top).empty()) add_link_targets(parent_directory(top), 1, *link_targets_);
     }
   }
   return link_targets_->contains(file);
 }
 
 bool FixScope::is_copied(const std::string& file) const {
-  return std::ranges::any_of(
-      tops_, [&](const std::string& top) { return is_at_or_below(file, top) && estate::is_read_by_unit(file, top); });
+  return std::ranges::any_of(tops_, [&](const std::string& top) {
+    return is_at_or_below(file, top) && repository::is_read_by_unit(file, top);
+  });
 }
 
 }  // namespace pravo::driver

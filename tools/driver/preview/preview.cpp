@@ -12,8 +12,8 @@
 #include "ir/diagnostics/staging.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
-#include "tools/driver/estate/state_links.h"
 #include "tools/driver/preview/root_queue.h"
+#include "tools/driver/repository/state_links.h"
 #include "tools/driver/run/plan_review.h"
 
 namespace pravo::driver {
@@ -123,7 +123,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         if (link.writer != root_.label()) note(out_.reads, link.writer);
         return {};
       case Kind::NoWriter:
-        if (estate::is_external(state.name, describe_root(root_.directory).external_states)) return {};
+        if (repository::is_external(state.name, describe_root(root_.directory).external_states)) return {};
         note(out_.unresolved, fmt::format("`{}` reads a state that no single selected root writes; "
                                           "check its address and environment, select its root too, or add it to "
                                           "`external_states` in `pravoc.hcl`",

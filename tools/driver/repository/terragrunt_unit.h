@@ -8,11 +8,11 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/driver/estate/generate_blocks.h"
-#include "tools/driver/estate/shape.h"
-#include "tools/driver/estate/state_links.h"
+#include "tools/driver/repository/generate_blocks.h"
+#include "tools/driver/repository/shape.h"
+#include "tools/driver/repository/state_links.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 // Paths are absolute patterns.
 struct TerragruntUnit {
@@ -38,4 +38,4 @@ bool is_terragrunt_directory(const std::string& directory);
 // `top` is that of the Git repository. Both are absolute.
 TerragruntUnit read_terragrunt_unit(const std::string& directory, const std::string& top);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,4 +1,4 @@
-#include "tools/driver/estate/generate_blocks.h"
+#include "tools/driver/repository/generate_blocks.h"
 
 #include <algorithm>
 #include <optional>
@@ -10,9 +10,9 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/trim.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -185,4 +185,4 @@ void read_generate_blocks(const TerragruntSyntax& file, std::map<std::string, Ge
   }
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,11 +1,11 @@
-#include "tools/driver/estate/shape.h"
+#include "tools/driver/repository/shape.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 struct Shape::Data {
   Texts texts;
@@ -224,4 +224,4 @@ Shape Shape::followed_by(const Shape& other) const {
   return one_of(std::move(out));
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "frontend/terraform/load/thread_scope.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 // Does not notice changes. Thread safe.
 class UnitCache {
@@ -25,4 +25,4 @@ class UnitCache {
 
 using ScopedUnitCache = load::ThreadScope<UnitCache>;
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,13 +1,13 @@
-#include "tools/driver/estate/link_resolver.h"
+#include "tools/driver/repository/link_resolver.h"
 
 #include <algorithm>
 #include <optional>
 
 #include <fmt/format.h>
 
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -97,4 +97,4 @@ std::string shared_state_text(const std::string& a, const std::string& b) {
   return fmt::format("`{}` and `{}` have the same state, so each would destroy the objects of the other", a, b);
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

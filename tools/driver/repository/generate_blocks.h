@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/driver/estate/syntax_shapes.h"
+#include "tools/driver/repository/syntax_shapes.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 struct GeneratedFile {
   std::string path;  // a pattern, like the text
@@ -39,4 +39,4 @@ struct TerragruntSyntax {
 // A block replaces the entry of its label, and a disabled one removes it.
 void read_generate_blocks(const TerragruntSyntax& file, std::map<std::string, GeneratedFile>& by_label);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

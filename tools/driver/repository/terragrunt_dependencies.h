@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "ir/diagnostics/source.h"
-#include "tools/driver/estate/output_references.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/output_references.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 struct UnitDependency {
   std::string name;       // the label of its block
@@ -26,4 +26,4 @@ struct UnitOutputs {
 // absolute paths.
 UnitOutputs read_unit_outputs(const std::string& directory, const TerragruntUnit& unit, SourceManager& sources);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,4 +1,4 @@
-#include "tools/driver/estate/terragrunt_dependencies.h"
+#include "tools/driver/repository/terragrunt_dependencies.h"
 
 #include <algorithm>
 #include <map>
@@ -8,10 +8,10 @@
 
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/syntax_shapes.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/syntax_shapes.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -127,4 +127,4 @@ UnitOutputs read_unit_outputs(const std::string& directory, const TerragruntUnit
   return DependencyReader(directory, unit, sources).run();
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,11 +1,11 @@
-#include "tools/driver/estate/syntax_shapes.h"
+#include "tools/driver/repository/syntax_shapes.h"
 
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/estate/shape_functions.h"
+#include "tools/driver/repository/shape_functions.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 using hcl::NodeId;
 using hcl::NodeKind;
@@ -131,4 +131,4 @@ void visit_template_calls(const std::string& path, const Shape& variables, const
   shapes.of(tree.root);
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

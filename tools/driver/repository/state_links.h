@@ -10,10 +10,10 @@
 
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/compile/root_description.h"
-#include "tools/driver/estate/program_shapes.h"
-#include "tools/driver/estate/shape.h"
+#include "tools/driver/repository/program_shapes.h"
+#include "tools/driver/repository/shape.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 // The states of all workspaces at one place. A default one may be any state.
 struct StateAddress {
@@ -51,4 +51,4 @@ bool is_external(const StateAddress& read, const std::vector<std::string>& patte
 // The same for the name that its backend gives a state.
 bool is_external(const std::string& name, const std::vector<std::string>& patterns);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -12,9 +12,9 @@
 #include "ir/program/program.h"
 #include "passes/analysis/static_modules.h"
 #include "passes/fold/constants.h"
-#include "tools/driver/estate/shape.h"
+#include "tools/driver/repository/shape.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 class ProgramShapes {
  public:
@@ -60,4 +60,4 @@ class ProgramShapes {
   unsigned depth_ = 0;
 };
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

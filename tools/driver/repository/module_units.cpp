@@ -1,4 +1,4 @@
-#include "tools/driver/estate/module_units.h"
+#include "tools/driver/repository/module_units.h"
 
 #include <algorithm>
 #include <chrono>
@@ -11,10 +11,10 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/unit_cache.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/unit_cache.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -107,4 +107,4 @@ bool is_read_by_unit(const std::string& file, const std::string& top) {
   return std::ranges::any_of(index->read_files, [&](const std::string& pattern) { return overlap(pattern, file); });
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/driver/estate/shape.h"
+#include "tools/driver/repository/shape.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 // Unknown for a function that it cannot follow. It reads no file. `directory` is the working directory of a run.
 Shape call_on_shapes(std::string_view function, const std::vector<Shape>& arguments, const std::string& directory);
@@ -16,4 +16,4 @@ Shape call_on_shapes(std::string_view function, const std::vector<Shape>& argume
 Shape::Texts files_of_call(std::string_view function, const std::vector<Shape>& arguments);
 bool reads_files(std::string_view function);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 // The top of the Git repository that holds the real directory; empty if there is none.
 std::string repository_top(std::string directory);
@@ -18,4 +18,4 @@ std::vector<std::string> units_of_module(const std::string& module, const std::s
 // into another module. It costs the same search.
 bool is_read_by_unit(const std::string& file, const std::string& top);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

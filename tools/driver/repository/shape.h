@@ -11,7 +11,7 @@
 
 #include "ir/value/value.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 // Immutable, and cheap to copy. A default one allows no value but null.
 class Shape {
@@ -67,4 +67,4 @@ class Shape {
   std::shared_ptr<const Data> data_;
 };
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,4 +1,4 @@
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -9,11 +9,11 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/shape_functions.h"
-#include "tools/driver/estate/syntax_shapes.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/shape_functions.h"
+#include "tools/driver/repository/syntax_shapes.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -282,4 +282,4 @@ TerragruntUnit read_terragrunt_unit(const std::string& directory, const std::str
   return UnitReader(directory, top).read();
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

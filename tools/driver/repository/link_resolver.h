@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "tools/driver/estate/state_links.h"
+#include "tools/driver/repository/state_links.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 enum class Evidence : uint8_t {
   Possible,  // nothing rules it out
@@ -30,4 +30,4 @@ bool is_same_state(const StateAddress& a, const StateAddress& b);
 // The message for two such roots.
 std::string shared_state_text(const std::string& a, const std::string& b);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

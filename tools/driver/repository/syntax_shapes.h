@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "frontend/hcl/syntax.h"
-#include "tools/driver/estate/shape.h"
+#include "tools/driver/repository/shape.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 // The tree, which must be of native syntax, and the sources have to outlive it.
 class SyntaxShapes {
@@ -48,4 +48,4 @@ class SyntaxShapes {
 void visit_template_calls(const std::string& path, const Shape& variables, const std::string& directory,
                           decltype(SyntaxShapes::on_call) on_call);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,4 +1,4 @@
-#include "tools/driver/estate/output_references.h"
+#include "tools/driver/repository/output_references.h"
 
 #include <algorithm>
 #include <optional>
@@ -8,9 +8,9 @@
 
 #include "ir/program/walk.h"
 #include "passes/analysis/module_index.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -193,4 +193,4 @@ std::vector<std::vector<OutputReference>> find_output_references(ProgramShapes& 
   return ReferenceFinder(shapes, reads).run();
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

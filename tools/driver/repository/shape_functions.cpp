@@ -1,4 +1,4 @@
-#include "tools/driver/estate/shape_functions.h"
+#include "tools/driver/repository/shape_functions.h"
 
 #include <algorithm>
 #include <initializer_list>
@@ -9,9 +9,9 @@
 #include "ir/functions/functions.h"
 #include "ir/functions/strict_calls.h"
 #include "passes/fold/constants.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -153,4 +153,4 @@ Shape::Texts files_of_call(std::string_view function, const std::vector<Shape>& 
       .texts();
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -6,7 +6,7 @@
 
 #include "tools/driver/compile/root_description.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 struct Discovery {
   std::vector<driver::RootEnvironment> environments;  // by name
@@ -16,4 +16,4 @@ struct Discovery {
 // Of a readable configuration in the Terraform language.
 Discovery discover_environments(const driver::Compilation& compilation);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

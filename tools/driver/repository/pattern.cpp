@@ -1,11 +1,11 @@
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/pattern.h"
 
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
 #include <utility>
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -127,4 +127,4 @@ std::vector<std::string> glob_patterns(std::string_view glob) {
   return out;
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,4 +1,4 @@
-#include "tools/driver/estate/state_links.h"
+#include "tools/driver/repository/state_links.h"
 
 #include <fnmatch.h>
 
@@ -14,12 +14,12 @@
 #include "ir/program/address_syntax.h"
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
-#include "tools/driver/estate/discovery.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/syntax_shapes.h"
+#include "tools/driver/repository/discovery.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/syntax_shapes.h"
 #include "tools/driver/state/environment_guard.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -280,4 +280,4 @@ bool reads_states(const Program& program) {
   });
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,4 +1,4 @@
-#include "tools/driver/estate/discovery.h"
+#include "tools/driver/repository/discovery.h"
 
 #include <algorithm>
 #include <map>
@@ -11,10 +11,10 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/base/path.h"
 #include "tools/driver/compile/workspaces.h"
-#include "tools/driver/estate/module_units.h"
-#include "tools/driver/estate/pattern.h"
+#include "tools/driver/repository/module_units.h"
+#include "tools/driver/repository/pattern.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -142,4 +142,4 @@ class Discoverer {
 
 Discovery discover_environments(const driver::Compilation& compilation) { return Discoverer(compilation).run(); }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -1,6 +1,6 @@
-#include "tools/driver/estate/unit_cache.h"
+#include "tools/driver/repository/unit_cache.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 std::shared_ptr<const TerragruntUnit> UnitCache::read(const std::string& directory, const std::string& top) {
   UnitCache* cache = ScopedUnitCache::current();
@@ -14,4 +14,4 @@ std::shared_ptr<const TerragruntUnit> UnitCache::read(const std::string& directo
   return cache->units_.try_emplace({directory, top}, std::move(unit)).first->second;
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

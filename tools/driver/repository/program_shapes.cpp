@@ -1,13 +1,13 @@
-#include "tools/driver/estate/program_shapes.h"
+#include "tools/driver/repository/program_shapes.h"
 
 #include <utility>
 
 #include "ir/program/walk.h"
 #include "passes/analysis/module_index.h"
-#include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/shape_functions.h"
+#include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/shape_functions.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 namespace {
 
@@ -207,4 +207,4 @@ Shape ProgramShapes::of_regions(uint32_t module, InstId id) {
   return Shape::collection(yielded(0, 0), (inst.flags & kGrouped) != 0 ? Shape::sequence(value) : value);
 }
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

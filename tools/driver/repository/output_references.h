@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "ir/diagnostics/source.h"
-#include "tools/driver/estate/program_shapes.h"
-#include "tools/driver/estate/state_links.h"
+#include "tools/driver/repository/program_shapes.h"
+#include "tools/driver/repository/state_links.h"
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 struct OutputReference {
   std::string output;
@@ -27,4 +27,4 @@ bool may_have_key(const Shape& object, const std::string& key);
 std::vector<std::vector<OutputReference>> find_output_references(ProgramShapes& shapes,
                                                                  const std::vector<StateRead>& reads);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace pravo::estate {
+namespace pravo::repository {
 
 inline constexpr char kAnyText = '\x01';
 inline constexpr char kAnyName = '\x02';  // any text without `/`
@@ -41,4 +41,4 @@ bool is_within(std::string_view path, std::string_view directory);
 // Patterns that together match at least what a pattern of `fileset` does.
 std::vector<std::string> glob_patterns(std::string_view glob);
 
-}  // namespace pravo::estate
+}  // namespace pravo::repository
