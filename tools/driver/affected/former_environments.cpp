@@ -5,8 +5,8 @@
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/check/documents.h"
 #include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/repository/link_resolver.h"
 #include "tools/driver/repository/pattern.h"
 

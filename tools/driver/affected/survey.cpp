@@ -13,12 +13,12 @@
 #include "tools/driver/affected/cue_inputs.h"
 #include "tools/driver/affected/file_reads.h"
 #include "tools/driver/affected/unit_overlay.h"
-#include "tools/driver/check/library.h"
-#include "tools/driver/check/used_directories.h"
 #include "tools/driver/compile/secret_text.h"
 #include "tools/driver/compile/settings_backend.h"
+#include "tools/driver/repository/libraries.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/terragrunt_unit.h"
+#include "tools/driver/repository/used_directories.h"
 #include "tools/driver/state/environment_guard.h"
 
 namespace pravo::affected {
@@ -210,7 +210,7 @@ class Surveyor {
     out_.configures_providers = !root.providers.empty();
     out_.configures_backend = root.backend && !root.backend->config.attributes.empty();
     out_.does_nothing = !out_.has_backend && root.resources.empty() && root.calls.empty() && root.outputs.empty();
-    out_.is_library = driver::looks_like_library(c);
+    out_.is_library = repository::looks_like_library(c);
     if (!configuration.root_tests.empty() || has_entry_in(directory, "tests")) add_test_modules();
   }
 

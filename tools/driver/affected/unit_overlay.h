@@ -4,7 +4,7 @@
 #include <string>
 
 #include "tools/driver/affected/repository.h"
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::affected {

@@ -17,6 +17,7 @@
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/preflight.h"
+#include "tools/driver/repository/libraries.h"
 
 namespace pravo::driver {
 
@@ -99,7 +100,8 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   }
   if (!is_readable_terraform(*root->compilation)) return root;
   // By the module's own files: a backend or a provider that Terragrunt generates must not turn warnings into errors.
-  root->library = options.as_module || (options.variables.empty() && looks_like_library(*root->compilation));
+  root->library =
+      options.as_module || (options.variables.empty() && repository::looks_like_library(*root->compilation));
   root->terragrunt.add_to(root->compilation, load, options.fixes == FixDetail::Explained);
   Compilation& compilation = *root->compilation;
   if (!is_readable_terraform(compilation)) return root;

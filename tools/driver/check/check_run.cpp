@@ -17,11 +17,11 @@
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
 #include "tools/driver/check/linked_states.h"
-#include "tools/driver/check/real_paths.h"
 #include "tools/driver/check/state_summary.h"
 #include "tools/driver/check/unique_findings.h"
-#include "tools/driver/check/used_directories.h"
+#include "tools/driver/repository/real_paths.h"
 #include "tools/driver/repository/unit_cache.h"
+#include "tools/driver/repository/used_directories.h"
 
 namespace pravo::driver {
 

@@ -10,9 +10,9 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/check/real_paths.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/compile/language.h"
+#include "tools/driver/repository/real_paths.h"
 
 namespace pravo::driver {
 

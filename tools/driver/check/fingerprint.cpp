@@ -16,8 +16,8 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/support/digest.h"
-#include "tools/driver/check/real_paths.h"
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/repository/real_paths.h"
 
 namespace pravo::driver {
 

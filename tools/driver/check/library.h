@@ -6,9 +6,6 @@
 
 namespace pravo::driver {
 
-// Of a readable Terraform configuration: it has a sign of a library, and none of a root.
-bool looks_like_library(const Compilation& compilation);
-
 // Some errors apply only to a root module. They are removed if the user has said that this is a library (`certain`).
 // Otherwise they become warnings, so that a wrong guess hides nothing.
 void relax_root_errors(Compilation& compilation, bool certain);

@@ -8,9 +8,9 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/program/walk.h"
 #include "runtime/support/file_io.h"
-#include "tools/driver/check/real_paths.h"
 #include "tools/driver/repository/output_references.h"
 #include "tools/driver/repository/pattern.h"
+#include "tools/driver/repository/real_paths.h"
 #include "tools/driver/repository/terragrunt_dependencies.h"
 #include "tools/driver/repository/unit_cache.h"
 

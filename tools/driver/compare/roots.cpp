@@ -6,8 +6,8 @@
 
 #include "frontend/terraform/load/config.h"
 #include "tools/driver/check/find_roots.h"
-#include "tools/driver/check/library.h"
-#include "tools/driver/check/used_directories.h"
+#include "tools/driver/repository/libraries.h"
+#include "tools/driver/repository/used_directories.h"
 
 namespace pravo::compare {
 
@@ -40,7 +40,7 @@ ComparedRoots select_roots(const std::vector<std::string>& arguments) {
     if (!compilation->configuration->readable() || !compilation->is_terraform()) continue;
     for (const std::string& used : driver::used_directories(*compilation)) called.insert(used);
     if (has_state(directory, *compilation)) certain.insert(directory);
-    if (driver::looks_like_library(*compilation)) without_plan.insert(directory);
+    if (repository::looks_like_library(*compilation)) without_plan.insert(directory);
   }
   ComparedRoots out;
   std::set<std::string> seen;

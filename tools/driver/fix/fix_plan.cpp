@@ -17,8 +17,8 @@
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/passes.h"
 #include "passes/lint/stored_secrets.h"
-#include "tools/driver/check/documents.h"
 #include "tools/driver/check/fixes.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/fix/fix_scope.h"
 #include "tools/driver/fix/replace_file.h"
 

@@ -4,9 +4,9 @@
 #include <climits>
 #include <filesystem>
 
-#include "tools/driver/check/documents.h"
-#include "tools/driver/check/real_paths.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/repository/module_units.h"
+#include "tools/driver/repository/real_paths.h"
 
 namespace pravo::driver {
 

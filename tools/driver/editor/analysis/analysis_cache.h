@@ -6,7 +6,7 @@
 
 #include "frontend/terraform/load/syntax_cache.h"
 #include "frontend/terraform/load/thread_scope.h"
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 
 namespace pravo::driver {
 

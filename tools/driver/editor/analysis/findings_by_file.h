@@ -11,8 +11,8 @@
 
 #include <llvm/ADT/STLFunctionalExtras.h>
 
-#include "tools/driver/check/documents.h"
 #include "tools/driver/check/finding_builder.h"
+#include "tools/driver/compile/documents.h"
 
 namespace pravo::driver {
 

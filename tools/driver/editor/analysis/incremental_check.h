@@ -11,7 +11,7 @@
 
 #include <llvm/ADT/DenseMap.h>
 
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/analysis/findings_by_file.h"
 #include "tools/driver/editor/analysis/observed_check.h"
 #include "tools/driver/editor/analysis/slice.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/analysis/findings_by_file.h"
 #include "tools/driver/editor/analysis/pace.h"
 

@@ -16,8 +16,8 @@
 #include "tools/driver/check/check_root.h"
 #include "tools/driver/check/find_roots.h"
 #include "tools/driver/check/suppress.h"
-#include "tools/driver/check/used_directories.h"
 #include "tools/driver/compile/language.h"
+#include "tools/driver/repository/used_directories.h"
 
 namespace pravo::driver {
 

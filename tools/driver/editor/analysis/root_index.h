@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 
 namespace pravo::driver {
 

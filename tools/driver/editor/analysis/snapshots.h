@@ -8,7 +8,7 @@
 
 #include <llvm/ADT/STLFunctionalExtras.h>
 
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/analysis/workspace.h"
 
 namespace pravo::driver {

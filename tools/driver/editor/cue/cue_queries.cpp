@@ -12,7 +12,7 @@
 #include "frontend/cue/eval/pending.h"
 #include "frontend/cue/spec/objects.h"
 #include "ir/diagnostics/cue_eval.h"
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/cue/cue_completion.h"
 #include "tools/driver/editor/cue/cue_environments.h"
 #include "tools/driver/editor/cue/cue_library.h"

@@ -12,7 +12,7 @@
 #include "frontend/cue/syntax/lexer.h"
 #include "frontend/terraform/load/file_system.h"
 #include "ir/program/cue_addresses.h"
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/cue/cue_objects.h"
 #include "tools/driver/editor/cue/cue_values.h"
 

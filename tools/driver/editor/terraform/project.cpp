@@ -11,8 +11,8 @@
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
 #include "ir/base/module_source.h"
-#include "tools/driver/check/documents.h"
 #include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/analysis/workspace.h"
 
 namespace pravo::driver::editor::terraform {

@@ -10,7 +10,7 @@
 #include "frontend/terraform/edit/parsed_files.h"
 #include "frontend/terraform/load/address.h"
 #include "ir/base/unicode.h"
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/terraform/moved_blocks.h"
 #include "tools/driver/editor/terraform/navigation.h"
 #include "tools/driver/editor/terraform/variable_files.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 
 namespace pravo::driver::editor::terraform {
 

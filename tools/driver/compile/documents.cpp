@@ -1,4 +1,4 @@
-#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/documents.h"
 
 #include <algorithm>
 #include <filesystem>

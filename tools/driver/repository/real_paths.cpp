@@ -1,4 +1,4 @@
-#include "tools/driver/check/real_paths.h"
+#include "tools/driver/repository/real_paths.h"
 
 #include <algorithm>
 #include <filesystem>

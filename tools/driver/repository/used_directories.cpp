@@ -1,4 +1,4 @@
-#include "tools/driver/check/used_directories.h"
+#include "tools/driver/repository/used_directories.h"
 
 #include <filesystem>
 #include <iterator>
@@ -7,7 +7,7 @@
 #include <system_error>
 
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/check/real_paths.h"
+#include "tools/driver/repository/real_paths.h"
 
 namespace pravo::driver {
 
