@@ -29,15 +29,6 @@ std::string logical_directory(const Environment& environment) {
   return environment.absolute_directory();
 }
 
-// `.git` is a file in a worktree or a submodule.
-std::optional<std::string> git_top_of(const std::string& start) {
-  std::filesystem::path directory = start;
-  for (std::error_code ignored; !std::filesystem::exists(directory / ".git", ignored);
-       directory = directory.parent_path())
-    if (!directory.has_relative_path()) return std::nullopt;
-  return directory;
-}
-
 std::string original_directory(const Environment& environment) {
   return follows_chdir(environment) ? directory_before_chdir() : logical_directory(environment);
 }

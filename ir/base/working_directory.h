@@ -1,7 +1,6 @@
 // The working directory as a configuration sees it (docs/reference/paths.md).
 #pragma once
 
-#include <optional>
 #include <string>
 #include <system_error>
 
@@ -12,9 +11,6 @@ namespace pravo {
 // `$PWD` if it names the working directory, which keeps the symbolic links that the shell came through, and otherwise
 // the real path. This is the rule of Go's `os.Getwd`.
 std::string logical_directory(const Environment& environment);
-
-// The top of the Git work tree that holds an absolute path.
-std::optional<std::string> git_top_of(const std::string& start);
 
 // `path.cwd`: the logical directory before `-chdir`.
 std::string original_directory(const Environment& environment);

@@ -25,6 +25,7 @@
 #include "runtime/builtin/own_providers.h"
 #include "runtime/provider/reattach.h"
 #include "runtime/support/log.h"
+#include "tools/driver/compile/remembered.h"
 #include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/commands/compare.h"
 #include "tools/pravoc/commands/discover.h"
@@ -166,6 +167,7 @@ int run_program(Session& session, int argc, char** argv) {
   use_large_pages();
   occupy_standard_descriptors();
   adapt_to_bundle();
+  driver::is_repository_fixed = true;
   if (argc > 0) set_program_name(argv[0]);
   CLI::App app{std::string(kIntroduction), "pravoc"};
   app.require_subcommand(1);

@@ -68,7 +68,7 @@ class Surveyor {
         out_.inputs.insert({Input::Kind::Guess, load::join_path(above, name), ""});
     }
     if (repository::is_terragrunt_directory(directory))
-      add_unit(repository::read_terragrunt_unit(directory, repository_.top));
+      add_unit(*repository::terragrunt_unit(directory));
     else
       add_configuration(directory, false);
     return std::move(out_);

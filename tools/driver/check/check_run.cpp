@@ -20,7 +20,6 @@
 #include "tools/driver/check/state_summary.h"
 #include "tools/driver/check/unique_findings.h"
 #include "tools/driver/repository/real_paths.h"
-#include "tools/driver/repository/unit_cache.h"
 #include "tools/driver/repository/used_directories.h"
 
 namespace pravo::driver {
@@ -137,7 +136,6 @@ class CheckRun {
     // With several roots, they are the parallelism.
     if (!alone) options.threads = 1;
     const load::ScopedDiskCache disk(&disk_);
-    const repository::ScopedUnitCache read_units(&units_);
     const load::ScopedSyntaxCache cache(candidates_.size() > 1 ? &syntax_ : nullptr);
     const std::unique_ptr<CheckedRoot> root = load_root(options);
     if (links_states()) candidate.links = summarise_loaded_root(*root);
@@ -195,13 +193,11 @@ class CheckRun {
     for (size_t i = 0; i < roots.size(); ++i) summaries[i] = std::move(roots[i]->links);
     for_each_concurrently(units.size(), [&](size_t i) {
       const load::ScopedDiskCache disk(&disk_);
-      const repository::ScopedUnitCache read_units(&units_);
       summaries[roots.size() + i] = summarise_unit(units[i]);
     });
     LinkedStates states(std::move(summaries));
     result.unlinked = states.unlinked_directories();
     for_each_concurrently(states.configurations().size(), [&](size_t i) {
-      const repository::ScopedUnitCache read_units(&units_);
       const load::ScopedDiskCache disk(&disk_);
       const load::ScopedSyntaxCache cache(&syntax_);
       states.read_outputs(i, request_.root);
@@ -262,7 +258,6 @@ class CheckRun {
   const CheckRequest& request_;
   const ReportedPaths paths_;
   load::DiskCache disk_;
-  repository::UnitCache units_;
   load::SyntaxCache syntax_{kSyntaxCacheBytes};
   std::vector<RootCandidate> candidates_;
   std::unordered_map<std::string, size_t> by_real_path_;

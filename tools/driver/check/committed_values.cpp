@@ -13,7 +13,7 @@
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/compile/compile.h"
-#include "tools/driver/compile/git_ignore.h"
+#include "tools/driver/compile/work_tree.h"
 
 namespace pravo::driver {
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "frontend/terraform/load/files.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/module_units.h"
 
 namespace pravo::driver {
@@ -15,7 +16,7 @@ void excuse_copied_declarations(Compilation& compilation) {
     if (d.kind.has(diag::kUnused)) files.insert(d.range.file);
   if (files.empty()) return;
   const std::string& directory = compilation.terraform().root().canonical;
-  const std::string top = repository::repository_top(directory);
+  const std::string top = work_tree_top(directory);
   if (top.empty()) return;
   std::erase_if(files, [&](FileId file) {
     return !repository::is_read_by_unit(load::join_path(directory, compilation.sources.name(file)), top);

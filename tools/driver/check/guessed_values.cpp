@@ -16,6 +16,7 @@
 #include "ir/diagnostics/repository.h"
 #include "ir/program/target.h"
 #include "ir/value/convert.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/discovery.h"
 #include "tools/driver/repository/module_units.h"
 
@@ -105,7 +106,7 @@ class ValueGuesser {
   }
 
   void add_units() {
-    const std::string top = repository::repository_top(root_.canonical);
+    const std::string top = work_tree_top(root_.canonical);
     std::vector<std::string> units;
     if (load::file_kind(root_.canonical + "/terragrunt.hcl") == load::FileKind::Regular)
       units = {root_.canonical};

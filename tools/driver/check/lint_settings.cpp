@@ -13,6 +13,7 @@
 #include "ir/diagnostics/syntax.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/compile/language.h"
+#include "tools/driver/compile/work_tree.h"
 
 namespace pravo::driver {
 
@@ -82,8 +83,7 @@ const LintSettings::Level& LintSettings::level_of(const std::string& directory) 
     if (load::file_kind(load::join_path(directory, start)) != load::FileKind::Directory)
       diags_.emit(header, diag::RootsUnmatched, start);
   }
-  if (directory != "/" && load::file_kind(directory + "/.git") == load::FileKind::Missing)
-    level.parent = &level_of(runtime::directory_of(directory));
+  if (directory != "/" && !is_work_tree_top(directory)) level.parent = &level_of(runtime::directory_of(directory));
   return level;
 }
 

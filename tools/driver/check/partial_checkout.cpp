@@ -11,7 +11,7 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
-#include "tools/driver/repository/module_units.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/pattern.h"
 
 namespace pravo::driver {
@@ -69,7 +69,7 @@ void relax_missing_submodules(Compilation& compilation) {
       if (!source.is_local()) continue;
       const std::string path = load::join_path(module.canonical, source.path);
       const std::string package = absent_package(path, compilation.terraform().root());
-      const std::string submodule = absent_submodule(path, repository::repository_top(module.canonical));
+      const std::string submodule = absent_submodule(path, work_tree_top(module.canonical));
       if (package.empty() && submodule.empty()) continue;
       call.status = load::ModuleStatus::NotInstalled;
       call.target = UINT32_MAX;

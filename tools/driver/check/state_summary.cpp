@@ -12,7 +12,7 @@
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/real_paths.h"
 #include "tools/driver/repository/terragrunt_dependencies.h"
-#include "tools/driver/repository/unit_cache.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::driver {
 
@@ -53,12 +53,6 @@ void add_reads_of_shapes(const Compilation& compilation, repository::ProgramShap
          std::move(reads[i].address), "", reads[i].block,
          file_place(compilation.sources, compilation.prefix, block_of(reads[i])->range),
          output_uses(compilation.sources, compilation.prefix, references[i])});
-}
-
-std::string repository_top_of(std::string directory) {
-  while (directory != "/" && load::file_kind(load::join_path(directory, ".git")) == load::FileKind::Missing)
-    directory = repository::parent_of(directory);
-  return directory;
 }
 
 }  // namespace
@@ -114,7 +108,7 @@ StateSummary summarise_unit(const std::string& directory) {
   StateSummary out = summary_for(directory);
   if (out.real.empty()) return out;
   out.is_unit = true;
-  const auto kept = repository::UnitCache::read(out.real, repository_top_of(out.real));
+  const auto kept = repository::terragrunt_unit(out.real);
   const repository::TerragruntUnit& unit = *kept;
   if (unit.unreadable || unit.opaque) return out;
   SourceManager sources;

@@ -14,9 +14,10 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/self_contained.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/module_units.h"
 #include "tools/driver/repository/pattern.h"
-#include "tools/driver/repository/unit_cache.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::driver {
 
@@ -24,17 +25,17 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
                              const std::function<std::unique_ptr<Compilation>()>& load, bool for_fixes) {
   added_.directory = compilation->terraform().root().canonical;
   const std::string& directory = added_.directory;
-  const std::string top = repository::repository_top(directory);
+  const std::string top = work_tree_top(directory);
   const bool is_unit = load::file_kind(load::join_path(directory, "terragrunt.hcl")) == load::FileKind::Regular;
   if (!is_unit && top.empty()) return;
-  if (is_unit) add_unit(directory, top.empty() ? directory : top);
+  if (is_unit) add_unit(directory);
   // Such a module gets no new error from an approximate text, and costs no search of the repository.
   if (!for_fixes && is_self_contained(*compilation)) {
     incomplete_ = false;
     return;
   }
   if (!is_unit)
-    for (const std::string& unit : repository::units_of_module(directory, top)) add_unit(unit, top);
+    for (const std::string& unit : repository::units_of_module(directory, top)) add_unit(unit);
   if (!added_.files.empty()) {
     const load::ScopedAddedFiles scope(&added_);
     compilation = load();
@@ -46,8 +47,8 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
   compilation->terraform().has_static_evaluation = true;
 }
 
-void TerragruntFiles::add_unit(const std::string& directory, const std::string& top) {
-  const auto kept = repository::UnitCache::read(directory, top);
+void TerragruntFiles::add_unit(const std::string& directory) {
+  const auto kept = repository::terragrunt_unit(directory);
   const repository::TerragruntUnit& unit = *kept;
   units_.push_back(directory);
   incomplete_ |= unit.unreadable || unit.opaque;

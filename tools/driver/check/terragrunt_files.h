@@ -38,7 +38,7 @@ class TerragruntFiles {
     uint32_t end = 0;
   };
 
-  void add_unit(const std::string& directory, const std::string& top);
+  void add_unit(const std::string& directory);
   void add_file(const repository::GeneratedFile& file);
   // Null for a range in any other file.
   const Origin* origin_of(SourceRange range) const;

@@ -22,6 +22,7 @@
 #include "runtime/interp/standalone.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/source_files.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/compile/workspaces.h"
 
 namespace pravo::driver {
@@ -159,7 +160,7 @@ bool is_shared_directory(const std::string& directory) {
   std::error_code ignored;
   return (std::filesystem::status(directory, ignored).permissions() & std::filesystem::perms::sticky_bit) !=
              std::filesystem::perms::none &&
-         load::file_kind(directory + "/.git") == load::FileKind::Missing;
+         !is_work_tree_top(directory);
 }
 
 struct RootDescriber {
@@ -167,7 +168,7 @@ struct RootDescriber {
     for (std::filesystem::path top = directory; top.has_relative_path() && !is_shared_directory(top);
          top = top.parent_path()) {
       read_file_in(top);
-      if (load::file_kind(top / ".git") != load::FileKind::Missing) break;
+      if (is_work_tree_top(top)) break;
     }
   }
 

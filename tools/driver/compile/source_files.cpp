@@ -5,7 +5,7 @@
 #include <fstream>
 
 #include "frontend/hcl/foreign_text.h"
-#include "tools/driver/compile/git_ignore.h"
+#include "tools/driver/compile/work_tree.h"
 
 namespace pravo::driver {
 

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "tools/driver/compile/documents.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/module_units.h"
 #include "tools/driver/repository/real_paths.h"
 
@@ -32,7 +33,7 @@ FixScope::FixScope(const std::vector<std::string>& directories, const std::strin
   for (const std::string& directory : directories)
     if (std::string real = resolve_links(directory); !real.empty()) directories_.push_back(std::move(real));
   for (const std::string& directory : directories_) {
-    const std::string repository = repository::repository_top(directory);
+    const std::string repository = work_tree_top(directory);
     tops_.insert(repository.empty() ? directory : repository);
   }
   if (data_directory.empty()) return;
@@ -57,7 +58,7 @@ bool FixScope::is_linked(const std::string& file) {
     link_targets_.emplace();
     for (const std::string& top : tops_) {
       add_link_targets(top, INT_MAX, *link_targets_);
-      if (repository::repository_top(top).empty()) add_link_targets(parent_directory(top), 1, *link_targets_);
+      if (work_tree_top(top).empty()) add_link_targets(parent_directory(top), 1, *link_targets_);
     }
   }
   return link_targets_->contains(file);

@@ -10,8 +10,8 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/path.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/compile/workspaces.h"
-#include "tools/driver/repository/module_units.h"
 #include "tools/driver/repository/pattern.h"
 
 namespace pravo::repository {
@@ -34,7 +34,7 @@ class Discoverer {
 
   Discovery run() {
     search(".", "", 0);
-    const std::string top = repository_top(root_.canonical);
+    const std::string top = driver::work_tree_top(root_.canonical);
     constexpr int kMostLevels = 3;
     std::string above = root_.canonical;
     for (int level = 0; level < kMostLevels && lacks_files() && root_.backend && !top.empty() && above != top;

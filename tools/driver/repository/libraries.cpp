@@ -5,6 +5,7 @@
 
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "tools/driver/compile/work_tree.h"
 
 namespace pravo::repository {
 
@@ -45,7 +46,7 @@ bool is_below_modules(std::filesystem::path directory) {
   constexpr std::string_view kRootFolders[] = {"example", "examples", "test", "tests", "fixtures"};
   for (int level = 0; level < kMostLevels && directory.has_filename(); ++level) {
     const std::string name = directory.filename().string();
-    if (std::ranges::count(kRootFolders, name) > 0 || has_child(directory, ".git")) return false;
+    if (std::ranges::count(kRootFolders, name) > 0 || driver::is_work_tree_top(directory)) return false;
     if (name == "modules" || name.ends_with("-modules") || name.ends_with("_modules")) return true;
     directory = directory.parent_path();
   }

@@ -12,7 +12,7 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
 #include "tools/driver/repository/pattern.h"
-#include "tools/driver/repository/unit_cache.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::repository {
 
@@ -51,7 +51,7 @@ std::shared_ptr<const UnitIndex> index_units(const std::string& top) {
   index->top = top;
   for (const std::string& directory : unit_directories(top)) {
     cancellation_point();
-    const std::shared_ptr<const TerragruntUnit> unit = UnitCache::read(directory, top);
+    const std::shared_ptr<const TerragruntUnit> unit = terragrunt_unit(directory);
     for (const std::string& file : unit->files) {
       if (!load::is_configuration_name(file)) continue;
       if (auto real = is_exact(file) ? load::real_path(file) : without_links(file))
@@ -84,14 +84,6 @@ std::shared_ptr<const UnitIndex> recent_index(const std::string& top) {
 }
 
 }  // namespace
-
-std::string repository_top(std::string directory) {
-  if (!directory.starts_with('/')) return {};
-  for (; load::file_kind(load::join_path(directory, ".git")) == load::FileKind::Missing;
-       directory = parent_of(directory))
-    if (directory == "/") return {};
-  return directory;
-}
 
 std::vector<std::string> units_of_module(const std::string& module, const std::string& top) {
   const std::shared_ptr<const UnitIndex> index = recent_index(top);

@@ -6,9 +6,6 @@
 
 namespace pravo::repository {
 
-// The top of the Git repository that holds the real directory; empty if there is none.
-std::string repository_top(std::string directory);
-
 // The directories of the units below `top` whose `source` is the real directory `module`, by a local path or by the
 // path within a package; if there are none, those of its name whose source is not known. This reads the whole
 // repository, and reuses what it has read for a few seconds.

@@ -9,6 +9,8 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
+#include "tools/driver/compile/remembered.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/shape_functions.h"
 #include "tools/driver/repository/syntax_shapes.h"
@@ -278,8 +280,12 @@ bool is_terragrunt_directory(const std::string& directory) {
                              [&](std::string_view name) { return is_regular_file(load::join_path(directory, name)); });
 }
 
-TerragruntUnit read_terragrunt_unit(const std::string& directory, const std::string& top) {
-  return UnitReader(directory, top).read();
+std::shared_ptr<const TerragruntUnit> terragrunt_unit(const std::string& directory) {
+  static driver::Remembered<TerragruntUnit> units;
+  return units.get(directory, [&] {
+    const std::string top = driver::work_tree_top(directory);
+    return UnitReader(directory, top.empty() ? directory : top).read();
+  });
 }
 
 }  // namespace pravo::repository

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -35,7 +36,7 @@ struct TerragruntUnit {
 bool is_terragrunt_name(std::string_view name);
 bool is_terragrunt_directory(const std::string& directory);
 
-// `top` is that of the Git repository. Both are absolute.
-TerragruntUnit read_terragrunt_unit(const std::string& directory, const std::string& top);
+// `directory` is absolute.
+std::shared_ptr<const TerragruntUnit> terragrunt_unit(const std::string& directory);
 
 }  // namespace pravo::repository

@@ -10,6 +10,7 @@
 #include "passes/analysis/secret_marker.h"
 #include "runtime/show/publication.h"
 #include "tools/driver/compile/secret_text.h"
+#include "tools/driver/compile/work_tree.h"
 
 namespace pravo::driver {
 
@@ -30,7 +31,8 @@ runtime::SecretFlow secrets_of_inputs(const Compilation& compilation) {
 
 std::string name_of_root(const Environment& environment) {
   const std::filesystem::path root = logical_directory(environment);
-  const std::string below = root.lexically_relative(git_top_of(root).value_or(original_directory(environment)));
+  const std::string top = work_tree_top(root);
+  const std::string below = root.lexically_relative(top.empty() ? original_directory(environment) : top);
   return below == "." || below.starts_with("..") ? root.filename().string() : "./" + below;
 }
 

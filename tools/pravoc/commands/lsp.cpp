@@ -1,6 +1,7 @@
 // `pravoc lsp`.
 #include <CLI/CLI.hpp>
 
+#include "tools/driver/compile/remembered.h"
 #include "tools/pravoc/lsp/transport.h"
 #include "tools/pravoc/process/secrecy.h"
 #include "tools/pravoc/terminal/session.h"
@@ -13,6 +14,7 @@ void add_lsp_command(CLI::App& app, Session& /*session*/) {
   command->callback([] {
     // The server holds the text of variable files.
     forbid_core_dumps();
+    driver::is_repository_fixed = false;
     lsp::serve_stdio();
   });
 }

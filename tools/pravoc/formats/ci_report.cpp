@@ -11,11 +11,11 @@
 #include <fmt/format.h>
 
 #include "ir/base/environment.h"
-#include "ir/base/working_directory.h"
 #include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/check/finding_classes.h"
 #include "tools/driver/check/fingerprint.h"
+#include "tools/driver/compile/work_tree.h"
 
 namespace pravo::cli {
 
@@ -23,8 +23,8 @@ namespace {
 
 std::string repository_top(const std::string& checked) {
   std::string working = driver::real_directory(".");
-  if (const auto top = git_top_of(working); top && runtime::lies_in(checked, *top)) return *top;
-  if (const auto top = git_top_of(checked)) return *top;
+  if (std::string top = driver::work_tree_top(working); !top.empty() && runtime::lies_in(checked, top)) return top;
+  if (std::string top = driver::work_tree_top(checked); !top.empty()) return top;
   for (const std::string_view variable : {"GITHUB_WORKSPACE", "CI_PROJECT_DIR"})
     if (const std::string top = Environment().get(variable); !top.empty() && runtime::lies_in(checked, top))
       return driver::real_directory(top);

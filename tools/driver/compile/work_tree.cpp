@@ -1,4 +1,4 @@
-#include "tools/driver/compile/git_ignore.h"
+#include "tools/driver/compile/work_tree.h"
 
 #include <fnmatch.h>
 
@@ -25,6 +25,18 @@ bool matches_ignore_pattern(llvm::StringRef pattern, std::filesystem::path path)
 }
 
 }  // namespace
+
+// `.git` is a file in a linked work tree or a submodule.
+bool is_work_tree_top(const std::string& directory) {
+  return load::file_kind(join_path(directory, ".git")) != load::FileKind::Missing;
+}
+
+std::string work_tree_top(std::string directory) {
+  if (!directory.starts_with('/')) return {};
+  for (; !is_work_tree_top(directory); directory = path_dirname(directory))
+    if (directory == "/") return {};
+  return directory;
+}
 
 // The nearest `.gitignore` and its last line that matches decide, as in Git. Running Git would run the repository's
 // own configuration.
