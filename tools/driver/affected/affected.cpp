@@ -23,8 +23,8 @@
 #include "tools/driver/affected/selection.h"
 #include "tools/driver/affected/shared_settings.h"
 #include "tools/driver/affected/survey.h"
-#include "tools/driver/check/find_roots.h"
 #include "tools/driver/compile/language.h"
+#include "tools/driver/repository/directories.h"
 #include "tools/driver/repository/link_resolver.h"
 #include "tools/driver/repository/pattern.h"
 
@@ -314,10 +314,8 @@ Repository changes_since(const std::vector<std::string>& commits, std::string st
 
 // Without Git's list of files, only the directories with sources are candidates.
 void add_omitted_units(const std::vector<std::string>& arguments, AffectedRoots& out) {
-  for (const std::string& file : driver::find_source_directories(arguments).hcl_files)
-    if (const std::string directory = load::join_path(file, ".."); repository::last_name(file) == "terragrunt.hcl" &&
-                                                                   !driver::has_sources(directory) &&
-                                                                   !driver::describe_root(directory).is_excluded)
+  for (const std::string& directory : repository::find_source_directories(arguments).units)
+    if (!driver::has_sources(directory) && !driver::describe_root(directory).is_excluded)
       out.omitted.push_back({directory, OmittedRoot::Kind::Unit});
 }
 

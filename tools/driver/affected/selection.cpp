@@ -10,8 +10,8 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/affected/change_index.h"
-#include "tools/driver/check/find_roots.h"
 #include "tools/driver/compile/root_description.h"
+#include "tools/driver/repository/directories.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/terragrunt_unit.h"
 
@@ -47,7 +47,7 @@ void add_declared_neighbours(Selection& selection) {
   for (const auto& [directory, candidate] : selection.candidates) tops.insert(driver::describe_root(directory).top);
   tops.erase("");
   for (const std::string& top : tops)
-    for (const std::string& directory : driver::find_source_directories({top + "/..."}).directories)
+    for (const std::string& directory : repository::find_source_directories({top + "/..."}).directories)
       selection.candidates.try_emplace(repository::without_links(directory));
 }
 
@@ -92,7 +92,7 @@ Selection select_directories(const std::vector<Scope>& scopes, const Repository&
     }
     std::vector<std::string> found;
     if (scope.recursive)
-      found = driver::find_source_directories({scope.directory + "/..."}).directories;
+      found = repository::find_source_directories({scope.directory + "/..."}).directories;
     else if (is_configuration_directory(scope.directory))
       found = {scope.directory};
     const auto is_selected = [&](const std::string& directory) { return scope.selects(directory); };

@@ -188,7 +188,7 @@ class CheckRun {
 
   // Adds the findings about other states to the roots, and returns those of Terragrunt's units.
   std::vector<Finding> link(const std::vector<RootCandidate*>& roots, CheckResult& result) {
-    const std::vector<std::string> units = find_linked_units(request_.roots.hcl_files, has_reads(roots));
+    const std::vector<std::string> units = find_linked_units(request_.roots, has_reads(roots));
     std::vector<StateSummary> summaries(roots.size() + units.size());
     for (size_t i = 0; i < roots.size(); ++i) summaries[i] = std::move(roots[i]->links);
     for_each_concurrently(units.size(), [&](size_t i) {

@@ -16,8 +16,8 @@ namespace pravo::driver {
 
 // The hooks may be empty. Those that take a root run on several threads at once, while its sources are available.
 struct CheckRequest {
-  RootCandidates roots;  // remove a directory from them to skip its work
-  RootOptions root;      // for every root; `directory` is replaced
+  repository::RootCandidates roots;  // remove a directory from them to skip its work
+  RootOptions root;                  // for every root; `directory` is replaced
   Excerpts excerpts = Excerpts::None;
   // With `DIR/...`, also checks what roots read of each other's states. `filter` then sees a reader a second time, as a
   // compilation that has nothing but those diagnostics and their sources.

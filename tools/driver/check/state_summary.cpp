@@ -7,9 +7,7 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/program/walk.h"
-#include "runtime/support/file_io.h"
 #include "tools/driver/repository/output_references.h"
-#include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/real_paths.h"
 #include "tools/driver/repository/terragrunt_dependencies.h"
 #include "tools/driver/repository/terragrunt_unit.h"
@@ -92,15 +90,13 @@ void add_state_reads(const Compilation& compilation, StateSummary& summary) {
   }
 }
 
-std::vector<std::string> find_linked_units(const std::vector<std::string>& hcl_files, bool has_readers) {
-  std::set<std::string> units;
-  for (const std::string& file : hcl_files)
-    if (repository::last_name(file) == "terragrunt.hcl") units.insert(runtime::directory_of(file));
+std::vector<std::string> find_linked_units(const repository::RootCandidates& found, bool has_readers) {
+  const std::set<std::string> units(found.units.begin(), found.units.end());
   const auto names_outputs = [](const std::string& file) {
     return load::file_kind(file) == load::FileKind::Regular &&
            load::read_file(file).text.find(".outputs") != std::string::npos;
   };
-  if (units.empty() || (!has_readers && std::ranges::none_of(hcl_files, names_outputs))) return {};
+  if (units.empty() || (!has_readers && std::ranges::none_of(found.hcl_files, names_outputs))) return {};
   return {units.begin(), units.end()};
 }
 

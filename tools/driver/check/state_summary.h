@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/repository/directories.h"
 #include "tools/driver/repository/state_links.h"
 
 namespace pravo::driver {
@@ -60,9 +61,9 @@ struct StateSummary {
 StateSummary summarise_loaded_root(CheckedRoot& root);
 void add_state_reads(const Compilation& compilation, StateSummary& summary);
 
-// The directories of the Terragrunt units among these files. None if no file names outputs and `has_readers` is false,
+// The directories of the Terragrunt units that were found. None if no file names outputs and `has_readers` is false,
 // since then nothing can be linked.
-std::vector<std::string> find_linked_units(const std::vector<std::string>& hcl_files, bool has_readers);
+std::vector<std::string> find_linked_units(const repository::RootCandidates& found, bool has_readers);
 StateSummary summarise_unit(const std::string& directory);
 
 }  // namespace pravo::driver

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "frontend/terraform/load/config.h"
-#include "tools/driver/check/find_roots.h"
+#include "tools/driver/repository/directories.h"
 #include "tools/driver/repository/libraries.h"
 #include "tools/driver/repository/used_directories.h"
 
@@ -22,7 +22,7 @@ bool has_state(const std::string& directory, const driver::Compilation& compilat
 }  // namespace
 
 ComparedRoots select_roots(const std::vector<std::string>& arguments) {
-  const driver::RootCandidates candidates = driver::find_source_directories(arguments);
+  const repository::RootCandidates candidates = repository::find_source_directories(arguments);
   if (!candidates.error.empty()) return {{}, {}, candidates.error};
   if (!candidates.from_pattern) return {candidates.directories, {}, {}};
   std::set<std::string> certain(arguments.begin(), arguments.end());
@@ -53,14 +53,12 @@ ComparedRoots select_roots(const std::vector<std::string>& arguments) {
       (without_plan.contains(directory) ? out.left_out : out.roots).push_back(directory);
   }
   // They cannot be compared from here, which the result must say.
-  for (const std::string& name : candidates.hcl_files) {
-    const std::filesystem::path file = std::filesystem::path(".") / name;
+  for (const std::string& unit : candidates.units) {
     const auto is_unit = [&](const std::string& root) {
       std::error_code ignored;
-      return std::filesystem::equivalent(root, file.parent_path(), ignored);
+      return std::filesystem::equivalent(root, unit, ignored);
     };
-    if (file.filename() == "terragrunt.hcl" && std::ranges::none_of(out.roots, is_unit))
-      out.roots.push_back(file.parent_path().lexically_normal());
+    if (std::ranges::none_of(out.roots, is_unit)) out.roots.push_back(unit);
   }
   if (out.roots.empty()) out.error = "no root module found; name its directory without `/...`";
   return out;

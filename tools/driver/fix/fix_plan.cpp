@@ -194,7 +194,7 @@ class FixPlanner {
     return out;
   }
 
-  RootsToFix check(const RootCandidates& candidates, const DocumentTexts& overlay) {
+  RootsToFix check(const repository::RootCandidates& candidates, const DocumentTexts& overlay) {
     CheckRequest request = request_.check;
     request.roots = candidates;
     request.root.fixes = FixDetail::Explained;

@@ -11,6 +11,7 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
+#include "tools/driver/repository/directories.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/terragrunt_unit.h"
 
@@ -26,30 +27,13 @@ struct UnitIndex {
   std::chrono::steady_clock::time_point made;
 };
 
-// Breadth first and bounded, since a repository may be a home directory.
-std::vector<std::string> unit_directories(const std::string& top) {
-  constexpr size_t kMostDirectories = 50'000;
-  std::vector<std::string> units;
-  std::vector<std::string> queue{top};
-  for (size_t i = 0; i < std::min(queue.size(), kMostDirectories); ++i) {
-    cancellation_point();
-    const std::string directory = std::move(queue[i]);
-    std::error_code ignored;
-    for (const auto& [name, kind] : load::directory_entries(directory, ignored)) {
-      if (name == "terragrunt.hcl") units.push_back(directory);
-      if (kind == load::FileKind::Directory && !name.starts_with('.') && name != "node_modules")
-        queue.push_back(load::join_path(directory, name));
-    }
-  }
-  return units;
-}
-
 std::shared_ptr<const UnitIndex> index_units(const std::string& top) {
   // The editor would take every directory that is listed here for an input of the root.
   const load::ScopedFileSystem disk(nullptr);
   auto index = std::make_shared<UnitIndex>();
   index->top = top;
-  for (const std::string& directory : unit_directories(top)) {
+  const std::shared_ptr<const RootCandidates> found = directories_of_repository(top);
+  for (const std::string& directory : found->units) {
     cancellation_point();
     const std::shared_ptr<const TerragruntUnit> unit = terragrunt_unit(directory);
     for (const std::string& file : unit->files) {

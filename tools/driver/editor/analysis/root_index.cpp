@@ -14,7 +14,6 @@
 #include "frontend/terraform/load/module_reader.h"
 #include "ir/base/module_source.h"
 #include "tools/driver/check/check_root.h"
-#include "tools/driver/check/find_roots.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/compile/language.h"
 #include "tools/driver/repository/used_directories.h"
@@ -23,13 +22,13 @@ namespace pravo::driver {
 
 namespace {
 
-bool is_skipped_name(std::string_view name) { return name.starts_with('.') || name == "cue.mod"; }
-
 // Whether the walk of a folder reaches the path.
 bool is_walked(std::string_view path, std::string_view folder) {
   if (!is_at_or_below(path, folder)) return false;
-  const std::filesystem::path below(path.substr(folder.size()));
-  return std::none_of(below.begin(), below.end(), [](const auto& part) { return is_skipped_name(part.native()); });
+  repository::SearchFilter filter{std::string(folder)};
+  for (std::string above(path); above.size() > folder.size(); above = path_dirname(above))
+    if (!filter.enters(above)) return false;
+  return true;
 }
 
 // Equal for two texts of a file if they call the same modules. It runs on each keystroke, so it builds no index.
@@ -129,7 +128,8 @@ void RootIndex::update() {
   if (current_) return;
   while (!to_walk_.empty()) {
     in_progress_ = *to_walk_.begin();
-    walk(in_progress_);
+    repository::SearchFilter filter(in_progress_);
+    walk(in_progress_, filter);
     to_walk_.erase(to_walk_.begin());
   }
   link();
@@ -142,17 +142,17 @@ void RootIndex::skip_failed() {
   scanned_[in_progress_].configuration = true;
 }
 
-// As find_roots() walks: hidden directories are left out, and links to directories are not entered.
-void RootIndex::walk(const std::string& directory) {
+// Unlike find_source_directories(), this keeps the CUE packages that an edit may turn into specifications.
+void RootIndex::walk(const std::string& directory, repository::SearchFilter& filter) {
   std::error_code ignored;
   for (const load::DirectoryEntry& entry : load::directory_entries(directory, ignored)) {
-    if (is_skipped_name(entry.name)) continue;
+    if (repository::is_tool_name(entry.name)) continue;
     if (is_source_file_name(entry.name)) found_.insert(directory);
     if (entry.kind == load::FileKind::Regular) continue;
     const std::string path = load::join_path(directory, entry.name);
-    if (load::file_kind(path) != load::FileKind::Directory) continue;
+    if (load::file_kind(path) != load::FileKind::Directory || !filter.enters(path)) continue;
     if (!std::filesystem::is_symlink(path, ignored))
-      walk(path);
+      walk(path, filter);
     else if (has_sources(path))
       found_.insert(resolved_path(path));
   }
@@ -164,7 +164,8 @@ const RootIndex::Directory& RootIndex::scan(const std::string& directory) {
   Directory out;
   std::error_code ignored;
   for (const load::DirectoryEntry& entry : load::directory_entries(directory, ignored)) {
-    if (entry.kind == load::FileKind::Directory || is_skipped_name(entry.name) || !is_source_file_name(entry.name))
+    if (entry.kind == load::FileKind::Directory || repository::is_tool_name(entry.name) ||
+        !is_source_file_name(entry.name))
       continue;
     out.has_cue |= entry.name.ends_with(".cue");
     const std::string& path = out.files.emplace_back(load::join_path(directory, entry.name));
@@ -192,7 +193,7 @@ void RootIndex::link() {
   drop_excluded(included, {});
   candidates_ = {included.begin(), included.end()};
   std::erase_if(included, [&](const std::string& path) { return scan(path).reads.empty(); });
-  const std::set<std::string> shared = shared_file_directories(included);
+  const std::set<std::string> shared = repository::shared_file_directories(included);
   for (const std::string& path : shared) candidates_.erase(path);
   used_.clear();
   readers_.clear();

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tools/driver/compile/documents.h"
+#include "tools/driver/repository/directories.h"
 
 namespace pravo::driver {
 
@@ -44,7 +45,7 @@ class RootIndex {
   };
 
   void apply_edit(const std::string& path, const std::string& text);
-  void walk(const std::string& directory);
+  void walk(const std::string& directory, repository::SearchFilter& filter);
   const Directory& scan(const std::string& directory);
   void link();
   bool is_root(const std::string& directory) const;
