@@ -55,12 +55,10 @@ class StateClient final : public Client {
     const std::lock_guard lock(mutex_);
     const Outcome<Version> version = current_version();
     if (version.failure) return *version.failure;
-    if (superseded_.contains(version.value.id) || (!version.value.id.empty() && version.value.address.empty()))
-      return still_pending();
-    if (version.value.id.empty()) return Stored();
-    Outcome<std::string> data = api_.download(version.value.address);
+    Outcome<std::string> data = content_of(version.value);
     if (data.failure) return *data.failure;
-    if (data.value.empty()) return still_pending();
+    if (is_superseded(data.value)) return still_pending();
+    if (data.value.empty()) return Stored();
     has_objects_ = std::ranges::any_of(JsonView(data.value)["resources"].elements(),
                                        [](const JsonView& one) { return one["mode"].text() == "managed"; });
     return Stored{std::move(data.value), version.value.id};
@@ -73,8 +71,13 @@ class StateClient final : public Client {
       return Failure{Failure::Kind::Permanent, "a hosted state is written only under its lock; omit `-lock=false`"};
     const Outcome<Version> current = current_version();
     if (current.failure) return *current.failure;
-    if (current.value.id != base.version && !superseded_.contains(current.value.id))
-      return Failure{Failure::Kind::Conflict, "it has changed"};
+    const std::string before = base.data.value_or("");
+    // An equal id saves the download. Another one proves nothing: Terrakube makes up an id for each answer.
+    if (current.value.id != base.version) {
+      Outcome<std::string> now = content_of(current.value);
+      if (now.failure) return now;
+      if (now.value != before && !is_superseded(now.value)) return Failure{Failure::Kind::Conflict, "it has changed"};
+    }
     const auto post = [&] {
       return api_.fetch("POST", path_ + "/state-versions", action("write"), new_state_version(data, base, is_inline_));
     };
@@ -88,7 +91,8 @@ class StateClient final : public Client {
     if (!is_inline_ && address.empty())
       return Failure{Failure::Kind::Transient, "the server named no address for the upload"};
     if (Status failure = is_inline_ ? std::nullopt : api_.upload(address, data)) return *failure;
-    if (version["id"].text() != base.version) superseded_.insert(base.version);
+    superseded_.insert(runtime::sha256_hex(before));
+    superseded_.erase(runtime::sha256_hex(data));
     return version["id"].text();
   }
 
@@ -190,6 +194,20 @@ class StateClient final : public Client {
                    fmt::format("cannot {}: the reply is not about this workspace", action("read"))};
   }
 
+  // The server shows a state that this client has replaced until it has processed the upload.
+  bool is_superseded(std::string_view data) const {
+    return !superseded_.empty() && superseded_.contains(runtime::sha256_hex(data));
+  }
+
+  // Empty if there is no state.
+  Outcome<std::string> content_of(const Version& version) {
+    if (version.id.empty()) return std::string();
+    if (version.address.empty()) return still_pending();
+    Outcome<std::string> data = api_.download(version.address);
+    if (!data.failure && data.value.empty()) return still_pending();
+    return data;
+  }
+
   Outcome<Version> current_version() {
     if (Status failure = locate()) return *failure;
     const Outcome<WebResponse> reply = api_.send("GET", path_ + "/current-state-version");
@@ -201,7 +219,7 @@ class StateClient final : public Client {
     // That status also means "not allowed".
     const Outcome<Workspace> now = describe();
     if (now.failure) return *now.failure;
-    if (!now.value.may_have_state || superseded_.contains("")) return Version();
+    if (!now.value.may_have_state || is_superseded("")) return Version();
     return Failure{Failure::Kind::Denied,
                    fmt::format("cannot {}: the token may not read its state versions", action("read"))};
   }
@@ -212,7 +230,7 @@ class StateClient final : public Client {
   const std::string id_;
   std::mutex mutex_;
   std::string path_;
-  std::set<std::string> superseded_;  // by this client; the server shows them until it has processed the upload
+  std::set<std::string> superseded_;  // digests
   bool is_inline_ = false;
   bool has_objects_ = false;
   bool is_taken_ = false;

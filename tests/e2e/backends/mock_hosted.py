@@ -7,6 +7,7 @@ import hashlib
 import json
 import re
 import threading
+import uuid
 
 from cloud_gateway import Gateway
 
@@ -33,6 +34,7 @@ class Workspace:
     reason: str = None
     hides_state: bool = False
     inline_only: bool = False
+    fresh_ids: bool = False  # as Terrakube, which makes up the id of the current version for each answer
 
     @property
     def state(self):
@@ -178,7 +180,7 @@ class Fixture:
     def current(_, space):
         if not space.versions or space.hides_state:
             raise Refusal(404, "not found")
-        return space.version(len(space.versions))
+        return space.version(uuid.uuid4().int if space.fresh_ids else len(space.versions))
 
     @staticmethod
     def write(request, space):

@@ -208,6 +208,21 @@ class Hosted(CloudTest):
             project.run("init", "-force-copy")
         project.run("plan", "-detailed-exitcode", "-var=replicas=3")
 
+    def test_a_second_writer_is_told_from_a_new_version_id(self):
+        self.shop.fresh_ids = True
+        project = self.deployed()
+        project.apply("-var=replicas=2")
+        self.assertEqual((len(self.shop.state["resources"][0]["instances"]), self.shop.holder), (2, None))
+        other = self.shop.versions[-1] | {"text": json.dumps(self.shop.state | {"outputs": {}}).encode()}
+
+        def write_first(_, serve):
+            self.shop.versions.append(other)
+            return serve()
+
+        with self.once(lambda _: (project.path / "created").exists(), write_first):
+            project.says("apply -auto-approve -var=replicas=3", "[state-replaced]", code=1)
+        self.assertIs(self.shop.versions[-1], other)
+
     def test_restoring_a_state_on_an_older_server(self):
         self.shop.inline_only = True
         project = self.deployed()
