@@ -432,7 +432,7 @@ bool Run::accepts_deferred_blocks(const runtime::Plan& plan) {
 }
 
 bool Run::is_safe(const runtime::Plan& plan) {
-  tofu_.check_plan(plan, diags);
+  tofu_.check_plan(plan, writes_state(), diags);
   return !diags.has_errors();
 }
 

@@ -100,7 +100,10 @@ void TofuGuard::check_state(runtime::State& state) {
   if (only_files && choice_.doubt.empty()) choice_.doubt = kDoubtOfTofuFiles;
 }
 
-void TofuGuard::check_plan(const runtime::Plan& plan, Diagnostics& diags) const {
+void TofuGuard::check_plan(const runtime::Plan& plan, bool is_applied, Diagnostics& diags) const {
+  // A saved plan fixes the dialect, so only its warning shows that nobody has chosen one.
+  for (const runtime::PlanFinding& finding : plan.review.findings)
+    if (finding.id == diagnostic_id(diag::RegistryInDoubt.kind)) diags.emit({}, diag::RegistryInDoubt, "a provider");
   const bool in_doubt = !choice_.doubt.empty();
   if (!tolerated_.empty() && (in_doubt || !choice_.is_opentofu()) && runtime::count_changes(plan).destroy > 0) {
     // Not a temporary, for which GCC 12 gives a false -Warray-bounds.
@@ -116,7 +119,10 @@ void TofuGuard::check_plan(const runtime::Plan& plan, Diagnostics& diags) const 
   }
   // Both programs destroy everything in a destroy.
   if (!in_doubt || plan.mode == runtime::PlanMode::Destroy) return;
-  if (!displaced_provider_.empty()) diags.emit({}, diag::RegistryInDoubt, printable(displaced_provider_));
+  if (!displaced_provider_.empty())
+    diags.emit({}, diag::RegistryInDoubt, fmt::format("`{}`", printable(displaced_provider_)));
+  if (!is_applied)
+    diags.set_severity(Severity::Warning, [](const Diagnostic& d) { return d.kind == diag::RegistryInDoubt.kind; });
   // A copy, because errors are added meanwhile.
   for (const Diagnostic& warning : std::vector<Diagnostic>(diags.all()))
     if (warning.kind == diag::ModuleKeyChanged.kind && !choice_.is_opentofu())

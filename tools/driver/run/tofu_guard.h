@@ -20,8 +20,8 @@ class TofuGuard {
   // Takes the state's evidence into account; see reconcile_state().
   void check_state(runtime::State& state);
   // Refuses a plan that destroys an object if `.tofu` files may be the reason, or a `removed` block is. Also one
-  // that would take the state away from OpenTofu's registry.
-  void check_plan(const runtime::Plan& plan, Diagnostics& diags) const;
+  // that would take the state away from OpenTofu's registry, which is only a warning unless this run applies it.
+  void check_plan(const runtime::Plan& plan, bool is_applied, Diagnostics& diags) const;
 
   // The dialect and its reason, if anything depends on it.
   std::optional<std::string> notice() const;
