@@ -78,6 +78,8 @@ class StateLock {
 
   // The rest is for remote locks, which may outlive their holder or be taken from it.
   virtual bool is_lost() const { return false; }
+  // Asks the store now whether the lock is lost.
+  virtual void read_back() {}
   // As release(). False, after an error, if the lock may still be there.
   virtual bool release_or_report(Diagnostics& /*diags*/) {
     release();

@@ -34,6 +34,9 @@ class JournalWriter : public StateWriter {
   bool start(Diagnostics& diags) override {
     // A key that cannot be had must stop the run before there is something to record.
     if (!seal("{}", Cipher::Content::Other, diags)) return false;
+    // A store that ignores conditions grants the lock to two runs that ask together, and keeps that of the later one.
+    file_.read_lock_back();
+    if (!holds_lock(diags)) return false;
     if (!file_.has_journal()) return true;
     FileError error;
     journal_ = file_.begin_journal(error, &diags);

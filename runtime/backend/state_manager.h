@@ -37,6 +37,7 @@ class StateManager {
   // False, after an error, if a remote lock may still be there. The destructor unlocks too, but reports nothing.
   bool unlock(Diagnostics& diags) { return backend_.lock->release_or_report(diags); }
   bool has_lost_lock() const { return backend_.lock->is_lost(); }
+  void read_lock_back() const { backend_.lock->read_back(); }
   // Of a remote state. Both return false after an error.
   bool force_unlock(const std::string& id, Diagnostics& diags) { return backend_.lock->force_unlock(id, diags); }
   bool remove(Diagnostics& diags) { return backend_.store->remove(diags); }

@@ -35,14 +35,18 @@ runtime::StateLock::Attempt RemoteLock::try_acquire(const LockInfo& info) {
   return {true, {}, {}};
 }
 
+void RemoteLock::ask_store() {
+  // No answer is no evidence: the next write asks again.
+  const Outcome<bool> holds = client_->holds_lock();
+  if (!holds.failure && !holds.value) lost_ = true;
+}
+
 void RemoteLock::watch() {
   constexpr auto kInterval = std::chrono::seconds(2);
   std::unique_lock lock(mutex_);
   while (!lost_ && !wake_.wait_for(lock, kInterval, [this] { return stopping_; })) {
     lock.unlock();
-    // No answer is no evidence: the next write asks again.
-    const Outcome<bool> holds = client_->holds_lock();
-    if (!holds.failure && !holds.value) lost_ = true;
+    ask_store();
     lock.lock();
   }
 }

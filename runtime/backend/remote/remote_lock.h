@@ -30,6 +30,9 @@ class RemoteLock final : public runtime::StateLock {
   bool release_or_report(Diagnostics& diags) override;
   std::optional<LockInfo> holder() const override;
   bool is_lost() const override { return lost_; }
+  void read_back() override {
+    if (held_) ask_store();
+  }
   bool force_unlock(const std::string& id, Diagnostics& diags) override;
 
   bool is_held() const { return held_ && !lost_; }
@@ -39,6 +42,7 @@ class RemoteLock final : public runtime::StateLock {
   Status confirm();
 
  private:
+  void ask_store();
   void watch();
   void stop_watching();
 

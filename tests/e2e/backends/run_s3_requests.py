@@ -44,6 +44,14 @@ class Signatures(RequestCase):
         self.mock.intercept = lambda request: request.headers.pop("if-none-match", None) and None
         self.fails("[state-locked]", "plan")
 
+    def test_an_overwritten_lock_is_noticed_before_the_first_change(self):
+        self.init()
+        self.answer("GET", "state", lambda _: self.mock.objects.update({"state.tflock": (OTHER_LOCK.encode(), {})}))
+        output = self.fails("[state-lock-lost]", "apply", "-auto-approve")
+        self.assertNotIn("Creation complete", output)
+        self.assertNotIn("errored.tfstate", output)
+        self.assertNotIn("state", self.mock.objects)
+
     def test_generated_keys(self):
         generator = random.Random(21)
         pieces = ["a", "Z", ":", "+", " ", "  ", "é", "日本", "😀", "..", "/../", "/./", "%", "%2F", "&", "=", "?", "#",
