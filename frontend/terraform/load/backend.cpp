@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/backend_block.h"
 #include "frontend/terraform/load/body.h"
 #include "frontend/terraform/load/computed_backend.h"
 #include "frontend/terraform/load/files.h"
@@ -95,7 +96,7 @@ BackendArguments read_backend_arguments(const std::vector<std::string>& texts, c
   for (const std::string& text : texts) {
     out.given = true;
     const size_t equals = text.find('=');
-    if (equals == std::string::npos) {
+    if (is_backend_file(text)) {
       read_file_of_arguments(text, local, sources, names, diags, out);
       continue;
     }

@@ -70,7 +70,7 @@ void add_backend_config(BackendBlock& block, const std::string& given,
                         llvm::function_ref<bool(std::string_view)> is_compound, SourceManager& sources, Names& names,
                         Diagnostics& diags) {
   const size_t equals = given.find('=');
-  if (equals == std::string::npos) return add_backend_file(block, read_file(given), given, sources, names, diags);
+  if (is_backend_file(given)) return add_backend_file(block, read_file(given), given, sources, names, diags);
   std::string name = given.substr(0, equals);
   if (is_compound(name)) {
     FileText text;

@@ -37,6 +37,9 @@ void add_backend_arguments(BackendBlock& block, const Body& body, const SourceMa
 void add_backend_arguments(BackendBlock& block, const Backend& backend, const SourceManager& sources,
                            const Names& names, Diagnostics& diags);
 
+// Whether a `-backend-config` names a file. No NAME has a slash, so `/env=prod/a.hcl` is a file.
+inline bool is_backend_file(std::string_view given) { return given.find('/') <= given.find('='); }
+
 // Appends one `-backend-config`: `NAME=VALUE`, or a file of arguments. VALUE is text unless `is_compound(NAME)`.
 void add_backend_config(BackendBlock& block, const std::string& given,
                         llvm::function_ref<bool(std::string_view)> is_compound, SourceManager& sources, Names& names,

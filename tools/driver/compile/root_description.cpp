@@ -10,6 +10,7 @@
 #include "frontend/settings/check_settings.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/settings/repository_settings.h"
+#include "frontend/terraform/load/backend_block.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/lower/standalone.h"
@@ -251,7 +252,10 @@ std::string RootEnvironment::fixed_workspace(std::string_view tag) const {
 
 std::vector<std::string> RootEnvironment::backend_arguments(const std::string& directory) const {
   std::vector<std::string> out = backend_files;
-  for (std::string& path : out) path = load::join_path(directory, path);
+  for (std::string& path : out) {
+    path = load::join_path(directory, path);
+    if (!load::is_backend_file(path)) path.insert(0, "./");
+  }
   out.insert(out.end(), backend_values.begin(), backend_values.end());
   return out;
 }
