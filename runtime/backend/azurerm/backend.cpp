@@ -11,13 +11,17 @@ namespace pravo::remote {
 namespace azurerm {
 namespace {
 
+std::string blob_of(const std::string& key, const std::string& workspace) {
+  return workspace == "default" ? key : key + "env:" + workspace;
+}
+
 class ContainerBackend final : public Backend {
  public:
   ContainerBackend(std::shared_ptr<azure::StorageAccount> account, const Settings& settings)
       : account_(std::move(account)),
         container_(settings.text("container_name")),
         key_(settings.text("key")),
-        prefix_(key_ + "env:"),
+        prefix_(blob_of(key_, "")),
         snapshots_(settings.flag("snapshot", {"ARM_SNAPSHOT"})) {}
 
   Outcome<std::vector<std::string>> workspaces() override {
@@ -43,8 +47,7 @@ class ContainerBackend final : public Backend {
   }
 
   std::unique_ptr<Client> open(const std::string& workspace) override {
-    return open_state_blob(*account_, container_ + '/' + (workspace == "default" ? key_ : prefix_ + workspace),
-                           snapshots_);
+    return open_state_blob(*account_, container_ + '/' + blob_of(key_, workspace), snapshots_);
   }
 
  private:
@@ -64,6 +67,13 @@ class ContainerBackend final : public Backend {
   const std::string prefix_;
   const bool snapshots_;
 };
+
+StateName name_state(const KnownSettings& settings, const std::string& workspace) {
+  const std::string cloud = plain_server(settings.text("metadata_host", settings.text("environment", "")));
+  return {"azurerm", cloud == "public" ? "" : cloud,
+          settings.text("storage_account_name") + '/' + settings.text("container_name"),
+          blob_of(settings.text("key"), workspace)};
+}
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   for (const char* name : {"storage_account_name", "container_name", "key"})
@@ -113,7 +123,8 @@ const BackendKind& azurerm_backend() {
                                  {"use_cli", Type::boolean()},
                                  {"use_msi", Type::boolean()},
                                  {"use_oidc", Type::boolean()}},
-                                &azurerm::configure};
+                                &azurerm::configure,
+                                &azurerm::name_state};
   return kind;
 }
 

@@ -12,6 +12,10 @@ namespace consul {
 
 namespace {
 
+std::string path_of_workspace(const std::string& path, const std::string& workspace) {
+  return workspace == "default" ? path : path + "-env:" + workspace;
+}
+
 class ConsulBackend final : public Backend {
  public:
   ConsulBackend(const Agent& agent, StateOptions options)
@@ -21,7 +25,7 @@ class ConsulBackend final : public Backend {
         scope_(agent.scope.empty() ? "" : "?" + agent.scope.substr(0, agent.scope.size() - 1)) {}
 
   Outcome<std::vector<std::string>> workspaces() override {
-    const std::string prefix = workspace_prefix();
+    const std::string prefix = path_of_workspace(options_.path, "");
     Outcome<std::vector<std::string>> names = api_.keys(prefix);
     for (std::string& name : names.value) name.erase(0, prefix.size());
     // Those with a slash hold locks and chunks.
@@ -31,19 +35,23 @@ class ConsulBackend final : public Backend {
 
   std::unique_ptr<Client> open(const std::string& workspace) override {
     StateOptions options = options_;
-    if (workspace != "default") options.path = workspace_prefix() + workspace;
+    options.path = path_of_workspace(options_.path, workspace);
     options.name = runtime::visible_line(fmt::format("consul://{}/{}{}", server_, options.path, scope_));
     return make_client(api_, std::move(options));
   }
 
  private:
-  std::string workspace_prefix() const { return options_.path + "-env:"; }
-
   Api api_;
   const StateOptions options_;
   const std::string server_;
   const std::string scope_;
 };
+
+StateName name_state(const KnownSettings& settings, const std::string& workspace) {
+  const std::string datacenter = settings.text("datacenter", "");
+  return {"consul", plain_server(settings.text("address")) + (datacenter.empty() ? "" : "?dc=" + datacenter), "",
+          path_of_workspace(settings.text("path"), workspace)};
+}
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   StateOptions options{settings.text("path"), "", settings.flag("gzip"), settings.flag("lock", {}, true)};
@@ -75,7 +83,8 @@ const BackendKind& consul_backend() {
                                  {"lock", Type::boolean()},
                                  {"path"},
                                  {"scheme"}},
-                                consul::configure};
+                                consul::configure,
+                                consul::name_state};
   return kind;
 }
 

@@ -89,6 +89,14 @@ google::CredentialOptions credential_options(const Settings& settings, const std
   return options;
 }
 
+StateName name_state(const KnownSettings& settings, const std::string& workspace) {
+  std::string prefix = normal_prefix(settings.text_or_default("prefix", ""));
+  // An unknown prefix may be empty, and then has no slash.
+  if (prefix == std::string{kAnyText, '/'}) prefix.pop_back();
+  return {"gcs", plain_server(settings.text("storage_custom_endpoint", settings.text("universe_domain", ""))),
+          settings.text("bucket"), prefix.append(workspace).append(kStateSuffix)};
+}
+
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   Outcome<std::shared_ptr<Bucket>> bucket =
       open_bucket(settings, "https://www.googleapis.com/auth/devstorage.read_write");
@@ -139,7 +147,8 @@ const BackendKind& gcs_backend() {
                                  {"prefix"},
                                  {"storage_custom_endpoint"},
                                  {.name = "universe_domain", .only_opentofu = true}},
-                                &gcs::configure};
+                                &gcs::configure,
+                                &gcs::name_state};
   return kind;
 }
 

@@ -9,6 +9,8 @@ namespace pravo::remote {
 
 namespace {
 
+constexpr const char* kUsualHost = "app.terraform.io";
+
 Failure invalid_hosted_setting(const char* argument, std::string_view why) {
   return {Failure::Kind::Permanent, std::string("`").append(argument).append("` ").append(why), argument};
 }
@@ -19,7 +21,7 @@ Outcome<std::shared_ptr<Backend>> open_organization(const Settings& settings, co
   if (host.find_first_of("/@?# ") != std::string::npos)
     return invalid_hosted_setting("hostname", "must be a host name, without `https://`");
   return std::shared_ptr<Backend>(
-      std::make_shared<hosted::Organization>(host.empty() ? "app.terraform.io" : install::comparable_host(host),
+      std::make_shared<hosted::Organization>(host.empty() ? kUsualHost : install::comparable_host(host),
                                              settings.text("token"), std::move(selection), settings.environment()));
 }
 
@@ -52,6 +54,23 @@ Outcome<std::shared_ptr<Backend>> configure_remote(const Settings& settings) {
   return open_organization(settings, settings.text("hostname"), std::move(selection));
 }
 
+// Both blocks reach the same workspaces. None of these is called `default`.
+StateName name_hosted_state(const KnownSettings& settings, const std::string& prefix, const std::string& workspace) {
+  const hosted::Selection selection{
+      .organization = settings.text("organization"), .name = settings.text("workspaces.name", ""), .prefix = prefix};
+  const bool is_chosen = workspace != "default" && is_exact(workspace) && is_exact(prefix);
+  return {"remote", plain_server(settings.text("hostname", kUsualHost)), selection.organization,
+          selection.hosted_name(is_chosen ? workspace : std::string{kAnyText})};
+}
+
+StateName name_cloud_state(const KnownSettings& settings, const std::string& workspace) {
+  return name_hosted_state(settings, "", workspace);
+}
+
+StateName name_remote_state(const KnownSettings& settings, const std::string& workspace) {
+  return name_hosted_state(settings, settings.text("workspaces.prefix"), workspace);
+}
+
 std::vector<Setting> hosted_settings(Type workspaces) {
   return {{"hostname"}, {"organization"}, {.name = "token", .secret = true}, {"workspaces", std::move(workspaces)}};
 }
@@ -62,14 +81,14 @@ const BackendKind& cloud_backend() {
   static const BackendKind kind{
       "cloud",
       hosted_settings(Type::object({{"name", Type::string()}, {"project", Type::string()}, {"tags", Type::dynamic()}})),
-      &configure_cloud};
+      &configure_cloud, &name_cloud_state};
   return kind;
 }
 
 const BackendKind& remote_backend() {
   static const BackendKind kind{"remote",
                                 hosted_settings(Type::object({{"name", Type::string()}, {"prefix", Type::string()}})),
-                                &configure_remote};
+                                &configure_remote, &name_remote_state};
   return kind;
 }
 

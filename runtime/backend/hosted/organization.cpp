@@ -57,19 +57,19 @@ std::string Organization::only_workspace() const {
   return selection_.is_cloud || selection_.name.empty() ? selection_.name : "default";
 }
 
-std::string Organization::hosted_name(const std::string& workspace) const {
-  if (!selection_.name.empty()) return selection_.name;
-  return workspace.starts_with(selection_.prefix) ? workspace : selection_.prefix + workspace;
+std::string Selection::hosted_name(const std::string& workspace) const {
+  if (!name.empty()) return name;
+  return workspace.starts_with(prefix) ? workspace : prefix + workspace;
 }
 
 std::string Organization::full_name(const std::string& workspace) const {
-  return runtime::visible_line(selection_.organization + '/' + hosted_name(workspace));
+  return runtime::visible_line(selection_.organization + '/' + selection_.hosted_name(workspace));
 }
 
 std::string Organization::path() const { return "organizations/" + escape_component(selection_.organization); }
 
 std::string Organization::path_by_name(const std::string& workspace) const {
-  return path() + "/workspaces/" + escape_component(hosted_name(workspace));
+  return path() + "/workspaces/" + escape_component(selection_.hosted_name(workspace));
 }
 
 std::unique_ptr<Client> Organization::open(const std::string& workspace) { return open_state_client(*this, workspace); }
@@ -146,7 +146,7 @@ Outcome<bool> Organization::create(const std::string& workspace) {
   if (project.failure) return *project.failure;
   if (Status failure = api_.fetch("POST", path() + "/workspaces",
                                   fmt::format("find or create the workspace `{}`", full_name(workspace)),
-                                  new_workspace(hosted_name(workspace), selection_, project.value))
+                                  new_workspace(selection_.hosted_name(workspace), selection_, project.value))
                            .failure)
     return *failure;
   return true;

@@ -21,6 +21,8 @@ struct Selection {
   std::vector<std::string> tags{};
   std::map<std::string, std::string> tag_values{};
   std::string project{};
+
+  std::string hosted_name(const std::string& workspace) const;
 };
 
 struct Workspace {
@@ -70,7 +72,6 @@ class Organization final : public Backend {
   Outcome<std::vector<Variable>> variables(const std::string& workspace);
 
  private:
-  std::string hosted_name(const std::string& workspace) const;
   std::string path() const;
   Outcome<Workspace> find(const std::string& workspace);
   Outcome<std::vector<std::string>> search(const std::string& part, const std::string& project);

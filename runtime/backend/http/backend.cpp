@@ -8,6 +8,7 @@
 
 #include "ir/base/encoding.h"
 #include "runtime/backend/http/client.h"
+#include "runtime/support/digest.h"
 #include "runtime/support/http.h"
 #include "runtime/support/url.h"
 
@@ -118,6 +119,18 @@ class SettingsReader {
   Status failure_;
 };
 
+StateName name_state(const KnownSettings& settings, const std::string& /*workspace*/) {
+  const std::string address = settings.text("address");
+  const auto [url, query] = llvm::StringRef(address).split('#').first.split('?');
+  // An unknown host may reach into the path.
+  const size_t path = url.contains("://") ? url.find_first_of(std::string{'/', kAnyText}, url.find("://") + 3) : 0;
+  StateName name{"http", plain_server(url.take_front(path)), "", url.substr(path).trim('/').str()};
+  if (name.key.starts_with(std::string{kAnyText, '/'})) name.key.erase(1, 1);
+  // A query may select the state or hold a token. Like another server, another query proves nothing.
+  if (!query.empty()) name.server += '?' + (is_exact(query) ? runtime::sha256_hex(query) : std::string{kAnyText});
+  return name;
+}
+
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   SettingsReader reader(settings);
   Endpoints endpoints{reader.endpoint("address", "update_method", "POST"),
@@ -153,7 +166,8 @@ const BackendKind& http_backend() {
                                  {"unlock_method"},
                                  {"update_method"},
                                  {"username"}},
-                                http::configure};
+                                http::configure,
+                                http::name_state};
   return kind;
 }
 

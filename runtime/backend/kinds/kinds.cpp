@@ -39,6 +39,13 @@ std::string backend_names() {
   return out;
 }
 
+StateName name_remote_backend_state(const std::string& type, const KnownSettings& settings,
+                                    const std::string& workspace) {
+  if (const BackendKind* kind = find_backend_kind(type)) return kind->name_state(settings, workspace);
+  if (type == "kubernetes") return {type, {kAnyText}, "", workspace + '/' + settings.text("secret_suffix")};
+  return {type};
+}
+
 Outcome<std::shared_ptr<Backend>> configure_backend(const BackendKind& kind, const Value& given,
                                                     const Environment& environment) {
   Outcome<Value> object = conform_settings(kind.settings, given);

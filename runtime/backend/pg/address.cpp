@@ -11,6 +11,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/encoding.h"
+#include "runtime/backend/remote/state_name.h"
 #include "runtime/support/authorities.h"
 #include "runtime/support/file_io.h"
 
@@ -150,9 +151,7 @@ void add_defaults(Parameters& parameters, const Environment& environment) {
   parameters.erase("disable_prepared_binary_result");
 }
 
-}  // namespace
-
-Outcome<Parameters> parse_connection_string(std::string_view text, const Environment& environment) {
+Outcome<Parameters> written_parameters(std::string_view text) {
   Parameters parameters;
   llvm::StringRef rest = llvm::StringRef(text).trim();
   const bool is_url = rest.consume_front("postgres://") || rest.consume_front("postgresql://");
@@ -164,9 +163,28 @@ Outcome<Parameters> parse_connection_string(std::string_view text, const Environ
                           : "`conn_str` is neither a `postgres://` URL nor a list of `keyword=value`",
                    "conn_str"};
   std::erase_if(parameters, [](const auto& entry) { return entry.second.empty(); });
-  add_defaults(parameters, environment);
-  choose_authorities(parameters, environment);
   return parameters;
+}
+
+}  // namespace
+
+Outcome<Parameters> parse_connection_string(std::string_view text, const Environment& environment) {
+  Outcome<Parameters> parameters = written_parameters(text);
+  if (parameters.failure) return parameters;
+  add_defaults(parameters.value, environment);
+  choose_authorities(parameters.value, environment);
+  return parameters;
+}
+
+std::string server_of_connection_string(std::string_view text) {
+  Outcome<Parameters> written = written_parameters(text);
+  if (written.failure) return {kAnyText};
+  Parameters& parameters = written.value;
+  parameters["service"] += kAnyText;
+  // Poolers choose the database by a suffix of the user, as in `postgres.project`, or by `options`.
+  const llvm::StringRef user = parameters["user"];
+  parameters.try_emplace("dbname", user.empty() ? std::string{kAnyText} : user.str());
+  return plain_server(database_name(parameters)) + user.substr(user.find_first_of(".@")).str() + parameters["options"];
 }
 
 std::string database_name(const Parameters& parameters) {

@@ -20,4 +20,7 @@ Outcome<Parameters> parse_connection_string(std::string_view text, const Environ
 // "host:port/database".
 std::string database_name(const Parameters& parameters);
 
+// For StateName::server. What the string leaves to the environment is unknown.
+std::string server_of_connection_string(std::string_view text);
+
 }  // namespace pravo::remote::pg

@@ -13,6 +13,9 @@ namespace pg {
 
 namespace {
 
+constexpr const char* kUsualSchema = "terraform_remote_state";
+constexpr const char* kUsualTable = "states";
+
 class PgBackend final : public Backend {
  public:
   PgBackend(Parameters parameters, Tables tables) : parameters_(std::move(parameters)), tables_(std::move(tables)) {}
@@ -52,6 +55,12 @@ class PgBackend final : public Backend {
   std::unique_ptr<Connection> idle_;
 };
 
+StateName name_state(const KnownSettings& settings, const std::string& workspace) {
+  return {"pg", server_of_connection_string(settings.text("conn_str")), "",
+          fmt::format("{}.{}/{}", settings.text_or_default("schema_name", kUsualSchema, "PG_SCHEMA_NAME"),
+                      settings.text("table_name", kUsualTable), workspace)};
+}
+
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   Outcome<Parameters> parameters =
       parse_connection_string(settings.text("conn_str", {"PG_CONN_STR"}), settings.environment());
@@ -63,8 +72,8 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
       failure = Failure{Failure::Kind::Permanent, fmt::format("`{}` contains a NUL character", name), name};
     return text.empty() ? otherwise : text;
   };
-  Tables tables{identifier("schema_name", "PG_SCHEMA_NAME", "terraform_remote_state"),
-                identifier("table_name", "PG_TABLE_NAME", "states"),
+  Tables tables{identifier("schema_name", "PG_SCHEMA_NAME", kUsualSchema),
+                identifier("table_name", "PG_TABLE_NAME", kUsualTable),
                 identifier("index_name", "PG_INDEX_NAME", "states_by_name"),
                 !settings.flag("skip_schema_creation", {"PG_SKIP_SCHEMA_CREATION"}),
                 !settings.flag("skip_table_creation", {"PG_SKIP_TABLE_CREATION"}),
@@ -88,7 +97,8 @@ const BackendKind& pg_backend() {
                                  {"skip_schema_creation", Type::boolean()},
                                  {"skip_table_creation", Type::boolean()},
                                  {"table_name", Type::string(), false, true}},
-                                pg::configure};
+                                pg::configure,
+                                pg::name_state};
   return kind;
 }
 

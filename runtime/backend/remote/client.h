@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "runtime/backend/backend.h"
+#include "runtime/backend/remote/state_name.h"
 #include "runtime/support/retry.h"
 #include "runtime/support/settings.h"
 
@@ -95,6 +96,7 @@ struct BackendKind {
   std::vector<Setting> settings;  // all that Terraform 1.15 has, since its checksum of a block covers them
   // Checks the settings. It makes no request, runs no program and loads no library.
   Outcome<std::shared_ptr<Backend>> (*configure)(const Settings& settings);
+  NameState name_state;
 };
 
 }  // namespace pravo::remote

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/encoding.h"
+#include "ir/base/trim.h"
 #include "runtime/backend/s3/client.h"
 #include "runtime/cloud/aws/replies.h"
 #include "runtime/support/digest.h"
@@ -11,6 +12,8 @@ namespace pravo::remote {
 
 namespace s3 {
 namespace {
+
+constexpr const char* kUsualPrefix = "env:";
 
 class BucketBackend final : public Backend {
  public:
@@ -85,12 +88,19 @@ aws::Fields object_headers(const aws::Fields& tags) {
 
 Outcome<Layout> configured_layout(const Settings& settings) {
   Layout layout{settings.text("key"),
-                settings.has("workspace_key_prefix") ? settings.text("workspace_key_prefix") : "env:"};
+                settings.has("workspace_key_prefix") ? settings.text("workspace_key_prefix") : kUsualPrefix};
   if (layout.key.empty()) return aws::permanent("`key` is required", "key");
   for (const char* name : {"key", "workspace_key_prefix"})
     if (const std::string path = settings.text(name); path.starts_with('/') || path.ends_with('/'))
       return aws::permanent(fmt::format("`{}` must not start or end with `/`", name), name);
   return layout;
+}
+
+StateName name_state(const KnownSettings& settings, const std::string& workspace) {
+  const Layout layout{std::string(trim(settings.text("key"), "/")),
+                      settings.find("workspace_key_prefix").value_or(kUsualPrefix)};
+  return {"s3", plain_server(settings.text("endpoints.s3", settings.text("endpoint", ""))), settings.text("bucket"),
+          layout.object_of(workspace)};
 }
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
@@ -144,7 +154,7 @@ std::vector<Setting> all_settings() {
 }  // namespace s3
 
 const BackendKind& s3_backend() {
-  static const BackendKind kind{"s3", s3::all_settings(), s3::configure};
+  static const BackendKind kind{"s3", s3::all_settings(), s3::configure, s3::name_state};
   return kind;
 }
 

@@ -7,14 +7,16 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/backend/remote/state_name.h"
+
 namespace pravo::repository {
 
-inline constexpr char kAnyText = '\x01';
-inline constexpr char kAnyName = '\x02';  // any text without `/`
-inline constexpr std::string_view kHoles = "\x01\x02";
+using remote::is_exact;
+using remote::kAnyName;
+using remote::kAnyText;
+using remote::kHoles;
 
 inline bool is_hole(char c) { return c == kAnyText || c == kAnyName; }
-inline bool is_exact(std::string_view pattern) { return pattern.find_first_of(kHoles) == std::string_view::npos; }
 inline std::string_view known_start(std::string_view pattern) {
   return pattern.substr(0, pattern.find_first_of(kHoles));
 }
