@@ -315,7 +315,7 @@ Repository changes_since(const std::vector<std::string>& commits, std::string st
 // Without Git's list of files, only the directories with sources are candidates.
 void add_omitted_units(const std::vector<std::string>& arguments, AffectedRoots& out) {
   for (const std::string& directory : repository::find_source_directories(arguments).units)
-    if (!driver::has_sources(directory) && !driver::describe_root(directory).is_excluded)
+    if (!driver::has_sources(directory) && !driver::description_of(directory)->is_excluded)
       out.omitted.push_back({directory, OmittedRoot::Kind::Unit});
 }
 

@@ -98,7 +98,7 @@ std::string draft_settings(const AffectedRoots& listing) {
     out += runtime::visible_line(fmt::format("# {}: {}", directory, text)) + '\n';
   };
   for (const std::string& directory : all) {
-    if (!driver::describe_root(directory).environments.empty()) continue;
+    if (!driver::description_of(directory)->environments.empty()) continue;
     driver::CompileOptions options;
     options.directory = directory;
     options.sources = driver::CompileOptions::Sources::Optional;

@@ -17,7 +17,7 @@ namespace {
 // All that a root takes from the files above it.
 struct Declaration {
   explicit Declaration(const std::string& directory)
-      : root(driver::describe_root(directory)), dialect(driver::directory_dialect(directory, {})) {}
+      : root(*driver::description_of(directory)), dialect(driver::directory_dialect(directory, {})) {}
 
   bool agrees_on(const driver::RootEnvironment& environment, const Declaration& now) const {
     const auto options = [](const driver::RootEnvironment& one) {

@@ -44,7 +44,7 @@ std::set<std::string> absent_directories(const std::vector<Scope>& scopes, const
 // Without Git's list of files. The other roots of a `pravoc.hcl` may have the state of a selected one.
 void add_declared_neighbours(Selection& selection) {
   std::set<std::string> tops;
-  for (const auto& [directory, candidate] : selection.candidates) tops.insert(driver::describe_root(directory).top);
+  for (const auto& [directory, candidate] : selection.candidates) tops.insert(driver::description_of(directory)->top);
   tops.erase("");
   for (const std::string& top : tops)
     for (const std::string& directory : repository::find_source_directories({top + "/..."}).directories)

@@ -7,7 +7,7 @@ namespace pravo::affected {
 
 std::string find_shared_state(const Environment& environment) {
   const std::string directory = environment.resolve(".");
-  const driver::RootDescription own = driver::describe_root(directory);
+  const driver::RootDescription own = *driver::description_of(directory);
   const driver::RootEnvironment* selected =
       driver::find_environment(own, environment.get(driver::kEnvironmentVariable));
   if (selected == nullptr || own.top.empty()) return {};

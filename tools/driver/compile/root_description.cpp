@@ -22,6 +22,7 @@
 #include "ir/value/json_codec.h"
 #include "runtime/interp/standalone.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/remembered.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/compile/work_tree.h"
 #include "tools/driver/compile/workspaces.h"
@@ -29,6 +30,9 @@
 namespace pravo::driver {
 
 namespace {
+
+// Of one root. `DIR/...` plans each of them.
+constexpr size_t kMaxEnvironments = 1000;
 
 // Evaluates a `roots` block for one root. An invalid argument is reported, and counts as absent.
 struct RootsEvaluator {
@@ -44,6 +48,9 @@ struct RootsEvaluator {
     if (listed.empty())
       refuse("environments", fmt::format("is empty for `{}`; make it null, or add the root to `exclude`",
                                          relative_path(top, directory)));
+    if (out.size() + listed.size() > kMaxEnvironments)
+      return refuse("environments", fmt::format("gives a root {} names, and the limit is {}",
+                                                out.size() + listed.size(), kMaxEnvironments));
     for (const std::string& name : listed) {
       if (!is_workspace_name(name))
         return refuse("environments", fmt::format("cannot have the name `{}`", printable(name)));
@@ -164,6 +171,12 @@ bool is_shared_directory(const std::string& directory) {
          !is_work_tree_top(directory);
 }
 
+FileId add_source_once(SourceManager& sources, std::string_view name, std::string_view text) {
+  for (uint32_t i = 0; i < sources.size(); ++i)
+    if (sources.name(FileId(i)) == name && sources.text(FileId(i)) == text) return FileId(i);
+  return sources.add(std::string(name), std::string(text));
+}
+
 struct RootDescriber {
   void read_files() {
     for (std::filesystem::path top = directory; top.has_relative_path() && !is_shared_directory(top);
@@ -182,21 +195,20 @@ struct RootDescriber {
     if (!read.error.empty()) diags.emit({}, diag::FileUnreadable, relative_path(directory, path), read.error);
     const bool describes = RE2::PartialMatch(read.text, kDescribes);
     const bool may_list = top == directory && read.text.find("environment") != std::string::npos;
-    if (!describes && !may_list && read.text.find("exclude") == std::string::npos) return;
-    const FileId file = add_once(relative_path(directory, path), read.text);
+    const bool may_exclude = read.text.find("exclude") != std::string::npos;
+    if (!describes && !may_list && !may_exclude) return;
+    const FileId file = add_source_once(sources, relative_path(directory, path), read.text);
     Diagnostics for_check;
-    if (may_list) add_optional(settings::read_check_settings(sources, file, names, for_check, for_check));
+    if (evaluates && (may_list || may_exclude)) {
+      const settings::CheckSettings check = settings::read_check_settings(sources, file, names, for_check, for_check);
+      if (may_list) add_optional(check);
+      out.is_unchecked |= check.excludes(top == directory ? "" : relative_path(top, directory));
+    }
     const auto declared = settings::read_repository_settings(sources, file, names, describes ? diags : for_check);
     out.is_excluded |= settings::is_below_any(declared.exclude, relative_path(top, directory));
     out.external_states.insert(out.external_states.end(), declared.external_states.begin(),
                                declared.external_states.end());
     if (!out.file.valid() && add_last_match(declared.roots, top)) out.file = file;
-  }
-
-  FileId add_once(const std::string& name, const std::string& text) const {
-    for (uint32_t i = 0; i < sources.size(); ++i)
-      if (sources.name(FileId(i)) == name && sources.text(FileId(i)) == text) return FileId(i);
-    return sources.add(name, text);
   }
 
   void add_optional(const settings::CheckSettings& check) {
@@ -272,15 +284,27 @@ RootDescription describe_root(const std::string& directory, SourceManager& sourc
   RootDescriber describer{load::real_path(directory).value_or(""), sources, names};
   describer.read_files();
   if (describer.diags.has_errors()) describer.out.environments.clear();
+  describer.out.has_diagnostics = !describer.diags.empty();
   diags.append(std::move(describer.diags));
   return std::move(describer.out);
 }
 
-RootDescription describe_root(const std::string& directory) {
-  SourceManager sources;
-  Names names;
-  Diagnostics ignored;
-  return describe_root(directory, sources, names, ignored);
+SourceRange RootDescription::range_in(SourceManager& target, SourceRange range) const {
+  if (sources != nullptr && range.valid())
+    range.file = add_source_once(target, sources->name(range.file), sources->text(range.file));
+  return range;
+}
+
+std::shared_ptr<const RootDescription> description_of(const std::string& directory) {
+  static Remembered<RootDescription> descriptions;
+  return descriptions.get(load::real_path(directory).value_or(""), [&] {
+    const auto sources = std::make_shared<SourceManager>();
+    Names names;
+    Diagnostics ignored;
+    RootDescription out = describe_root(directory, *sources, names, ignored);
+    out.sources = sources;
+    return out;
+  });
 }
 
 FileId describing_file(const std::string& directory, SourceManager& sources, Names& names) {

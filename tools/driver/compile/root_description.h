@@ -1,6 +1,7 @@
 // What the `pravoc.hcl` files in and above a root declare of it (docs/guide/repository.md).
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -39,6 +40,12 @@ struct RootDescription {
   std::vector<RootEnvironment> optional_environments;
   std::vector<std::string> external_states;
   bool is_excluded = false;
+  bool is_unchecked = false;  // in `check.exclude`
+  bool has_diagnostics = false;
+  std::shared_ptr<const SourceManager> sources;  // of description_of(), to which its ranges refer
+
+  // A range of this description as one of `target`, to which its file is added.
+  SourceRange range_in(SourceManager& target, SourceRange range) const;
 
   // Those among which `-environment=NAME` chooses. The name is empty without that option.
   const std::vector<RootEnvironment>& choices_for(const std::string& name) const {
@@ -48,8 +55,8 @@ struct RootDescription {
 
 // The files become sources, named relative to the root.
 RootDescription describe_root(const std::string& directory, SourceManager& sources, Names& names, Diagnostics& diags);
-// Without errors and source ranges.
-RootDescription describe_root(const std::string& directory);
+// The same with sources of its own, evaluated once for each command.
+std::shared_ptr<const RootDescription> description_of(const std::string& directory);
 // Only RootDescription::file, for which no expression is evaluated.
 FileId describing_file(const std::string& directory, SourceManager& sources, Names& names);
 

@@ -25,8 +25,8 @@ const RootEnvironment* find_environment(const RootDescription& root, const std::
 }
 
 std::optional<RootEnvironment> selected_environment(const Environment& process) {
-  const RootDescription root = describe_root(process.resolve("."));
-  const RootEnvironment* found = find_environment(root, process.get(kEnvironmentVariable));
+  const auto root = description_of(process.resolve("."));
+  const RootEnvironment* found = find_environment(*root, process.get(kEnvironmentVariable));
   return found == nullptr ? std::nullopt : std::optional(*found);
 }
 
@@ -50,9 +50,9 @@ void make_record_directory(const Environment& process) {
   const std::filesystem::path directory = record_directory(process);
   std::error_code ignored;
   std::filesystem::create_directories(directory, ignored);
-  if (const RootDescription root = describe_root(process.resolve(".")); !root.environments.empty())
+  if (const auto root = description_of(process.resolve(".")); !root->environments.empty())
     std::ofstream(directory / kOwnerFile)
-        << std::filesystem::relative(process.resolve("."), root.top, ignored).string();
+        << std::filesystem::relative(process.resolve("."), root->top, ignored).string();
   if (directory == data_directory(process)) return;
   for (const char* name : {"modules", "providers"})
     std::filesystem::create_directory_symlink(std::filesystem::path("../..") / name, directory / name, ignored);
@@ -61,7 +61,7 @@ void make_record_directory(const Environment& process) {
 bool has_copied_record(const Environment& process) {
   std::string name;
   if (!std::getline(std::ifstream(std::filesystem::path(record_directory(process)) / kOwnerFile), name)) return false;
-  const std::filesystem::path owner = std::filesystem::path(describe_root(process.resolve(".")).top) / name;
+  const std::filesystem::path owner = std::filesystem::path(description_of(process.resolve("."))->top) / name;
   std::error_code ignored;
   return has_sources(owner) && !std::filesystem::equivalent(owner, process.resolve("."), ignored);
 }

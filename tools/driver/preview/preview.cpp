@@ -123,7 +123,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         if (link.writer != root_.label()) note(out_.reads, link.writer);
         return {};
       case Kind::NoWriter:
-        if (repository::is_external(state.name, describe_root(root_.directory).external_states)) return {};
+        if (repository::is_external(state.name, description_of(root_.directory)->external_states)) return {};
         note(out_.unresolved, fmt::format("`{}` reads a state that no single selected root writes; "
                                           "check its address and environment, select its root too, or add it to "
                                           "`external_states` in `pravoc.hcl`",

@@ -1,14 +1,12 @@
 #include "tools/driver/preview/root_runs.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <thread>
 
 #include <fmt/format.h>
 
 #include "ir/diagnostics/repository.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/check/lint_settings.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 
@@ -16,13 +14,9 @@ namespace pravo::driver {
 
 affected::AffectedRoots find_runnable_roots(const affected::RootQuery& query) {
   affected::AffectedRoots out = affected::find_affected(query);
-  Compilation files;
-  LintSettings settings("/", files.sources, files.names, files.diags);
   std::erase_if(out.roots, [&](const affected::AffectedRoot& root) {
-    std::error_code error;
-    const std::string real = std::filesystem::canonical(root.directory, error);
-    if (error || root.has_own_state || root.kind != "terraform" ||
-        std::ranges::count(query.arguments, root.directory) > 0 || !settings.is_excluded(real, ""))
+    if (root.has_own_state || root.kind != "terraform" || std::ranges::count(query.arguments, root.directory) > 0 ||
+        !description_of(root.directory)->is_unchecked)
       return false;
     out.omitted.push_back({root.directory, affected::OmittedRoot::Kind::Example});
     return true;

@@ -62,7 +62,7 @@ ValueTable cue_value_table(Workspace& workspace, const std::vector<std::string>&
   };
   workspace.with_documents([&] {
     for (const std::string& root : roots) {
-      std::vector<RootEnvironment> environments = describe_root(root).environments;
+      std::vector<RootEnvironment> environments = description_of(root)->environments;
       if (environments.empty()) environments.emplace_back();
       for (const RootEnvironment& environment : environments)
         if (has_room()) add_environment(root, environment);
