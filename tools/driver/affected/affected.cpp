@@ -134,7 +134,8 @@ class Reach {
   }
 
   AffectedRoots finish() {
-    std::vector<Link> links = find_links(all_surveys());
+    for (const Root& root : roots_) writers_.add(root.survey.written);
+    std::vector<Link> links = find_links(all_surveys(), writers_);
     std::erase_if(links, [&](const Link& link) {
       return link.dependency.evidence != repository::Evidence::Certain &&
              roots_[link.dependency.producer].is_probably_part;
@@ -187,11 +188,11 @@ class Reach {
   // A `key` without `${root}` makes each root destroy the objects of the others.
   std::string shared_state(uint32_t index) const {
     const Survey& own = roots_[index].survey;
-    for (uint32_t i = 0; i < roots_.size() && own.environment; ++i)
-      if (const Root& other = roots_[i]; !other.deleted && !other.is_probably_part &&
-                                         other.survey.directory != own.directory &&
-                                         repository::is_same_state(own.written, other.survey.written))
-        return repository::shared_state_text(label_of(index), label_of(i));
+    if (!own.environment) return {};
+    for (const size_t i : writers_.writers_of(own.written.usual))
+      if (const Root& other = roots_[i]; !other.deleted && !other.is_probably_part && other.survey.environment &&
+                                         other.survey.directory != own.directory)
+        return repository::shared_state_text(label_of(index), label_of(static_cast<uint32_t>(i)));
     return {};
   }
 
@@ -238,7 +239,7 @@ class Reach {
       for (const Input& input : survey.inputs)
         if ((input.kind == Input::Kind::Directory) == directories)
           for (const std::string& path : index_.changes_of(input))
-            if (!directories || !survey.foreign_files.contains(path))
+            if (!directories || !survey.environment_files->contains(path))
               add(path, directories || input.how.empty() ? "file" : "read", input.how);
     for (const SharedSettings& file : settings_)
       if (!root.is_probably_part && file.may_reach(survey))
@@ -286,6 +287,7 @@ class Reach {
   ChangeIndex index_;
   std::vector<SharedSettings> settings_;
   std::vector<Root> roots_;
+  repository::StateWriters writers_;  // of `roots_`
 };
 
 AffectedRoots refusal(std::string error) {

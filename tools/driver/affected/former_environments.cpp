@@ -7,7 +7,6 @@
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/compile/documents.h"
-#include "tools/driver/repository/link_resolver.h"
 #include "tools/driver/repository/pattern.h"
 
 namespace pravo::affected {
@@ -97,8 +96,8 @@ std::vector<Survey> compare_with_former_environments(std::vector<Survey>& survey
     }
     if (!may_have_moved || then.root.is_excluded || is_new_root(directory, repository)) continue;
     for (Survey& old : former.read([&] { return survey_directory(directory, repository, ""); }))
-      if (std::ranges::none_of(
-              surveys, [&](const Survey& one) { return repository::is_same_address(one.written, old.written); }))
+      if (std::ranges::none_of(surveys,
+                               [&](const Survey& one) { return one.written.narrowest() == old.written.narrowest(); }))
         out.push_back(std::move(old));
   }
   return out;

@@ -22,10 +22,7 @@ bool may_read(const Survey& reader, const Survey& writer) {
 
 }  // namespace
 
-std::vector<Link> find_links(const std::vector<const Survey*>& roots) {
-  std::vector<repository::StateAddress> written;
-  written.reserve(roots.size());
-  for (const Survey* root : roots) written.push_back(root->written);
+std::vector<Link> find_links(const std::vector<const Survey*>& roots, const repository::StateWriters& writers) {
   std::vector<Link> out;
   for (uint32_t consumer = 0; consumer < roots.size(); ++consumer) {
     std::map<uint32_t, Link> by_producer;
@@ -42,7 +39,7 @@ std::vector<Link> find_links(const std::vector<const Survey*>& roots) {
           add(i, repository::is_exact(pattern) ? repository::Evidence::Certain : repository::Evidence::Possible, "");
     for (const repository::StateRead& read : roots[consumer]->reads) {
       const bool is_external = repository::is_external(read.address, roots[consumer]->external_states);
-      for (const repository::StateLink& link : repository::resolve_link(read.address, written))
+      for (const repository::StateLink& link : writers.resolve(read.address))
         if (link.evidence == repository::Evidence::Certain ||
             (!is_external && may_read(*roots[consumer], *roots[link.writer])))
           add(link.writer, link.evidence, read.block);

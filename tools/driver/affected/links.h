@@ -15,6 +15,6 @@ struct Link {
 };
 
 // One for each pair, with the best evidence. They point into the surveys.
-std::vector<Link> find_links(const std::vector<const Survey*>& roots);
+std::vector<Link> find_links(const std::vector<const Survey*>& roots, const repository::StateWriters& writers);
 
 }  // namespace pravo::affected

@@ -115,7 +115,8 @@ bool SharedSettings::may_reach(const Survey& root) const {
   if (root.kind == "terragrunt" || root.environment) return false;
   if (!owner.empty() && !repository::is_within(root.directory, owner))
     return count_common(undeclared, root.variables) > 0;
-  if (root.has_backend && (is_backend_file(path) || fits_backend(*this, root.written.backend))) return true;
+  const auto fits = [&](const repository::StateName& state) { return fits_backend(*this, state.backend); };
+  if (root.has_backend && (is_backend_file(path) || std::ranges::any_of(root.written.possible, fits))) return true;
   if (is_variable_file(path) && owner.empty()) return !root.variables.empty();
   return may_set_variables && count_common(names, root.variables) > 0;
 }

@@ -15,6 +15,7 @@
 #include "tools/driver/affected/unit_overlay.h"
 #include "tools/driver/compile/secret_text.h"
 #include "tools/driver/compile/settings_backend.h"
+#include "tools/driver/repository/discovery.h"
 #include "tools/driver/repository/libraries.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/terragrunt_unit.h"
@@ -53,8 +54,9 @@ std::set<std::string> files_of_environment(const driver::RootEnvironment& enviro
 class Surveyor {
  public:
   Surveyor(const std::string& directory, const Repository& repository,
-           std::optional<driver::RootEnvironment> environment, const std::vector<driver::RootEnvironment>& all)
-      : repository_(repository), all_(all) {
+           std::optional<driver::RootEnvironment> environment, const driver::RootDescription& root,
+           const repository::RootStates* states)
+      : repository_(repository), root_(root), states_(states) {
     out_.environment = std::move(environment);
     out_.directory = directory;
   }
@@ -146,12 +148,13 @@ class Surveyor {
     if (environment != nullptr) options.tags = environment->tags;
     const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
     if (environment != nullptr && c->configuration->readable())
-      driver::check_declaration(*c, directory, *environment, all_, c->diags);
+      driver::check_declaration(*c, root_, *states_, *environment);
     if (whole) note_failure(*c, directory, in_unit);
     if (c->is_specification() && !in_unit) out_.kind = "specification";
     if (!c->configuration->readable()) return;
     if (whole || (c->is_terraform() && c->terraform().root().backend))
-      out_.written = repository::written_state(*c, directory, environment);
+      out_.written = environment == nullptr ? repository::discover_written_state(*c, directory)
+                                            : states_->backend.written_in(*environment);
     for (std::string& used : driver::used_directories(*c)) out_.modules.insert(std::move(used));
     if (c->is_terraform()) add_terraform(*c, directory, in_unit);
     const bool has_tags = !c->is_terraform() && add_specification(directory);
@@ -240,7 +243,8 @@ class Surveyor {
   }
 
   const Repository& repository_;
-  const std::vector<driver::RootEnvironment>& all_;  // of the root
+  const driver::RootDescription& root_;
+  const repository::RootStates* states_;  // null without an environment
   Survey out_;
 };
 
@@ -248,27 +252,30 @@ class Surveyor {
 
 std::vector<Survey> survey_directory(const std::string& directory, const Repository& repository,
                                      const std::string& option) {
-  driver::Compilation settings;
-  const driver::RootDescription root =
-      driver::describe_root(directory, settings.sources, settings.names, settings.diags);
+  const std::shared_ptr<const driver::RootDescription> root = driver::description_of(directory);
+  const auto states = root->choices_for(option).empty() ? nullptr : repository::states_of(directory, option);
+  const auto files = std::make_shared<std::set<std::string>>();
   std::vector<Survey> out;
-  for (const driver::RootEnvironment& environment : root.choices_for(option)) {
-    Survey& survey = out.emplace_back(Surveyor(directory, repository, environment, root.choices_for(option)).run());
-    for (const driver::RootEnvironment& other : root.choices_for(option))
-      survey.foreign_files.merge(files_of_environment(other, directory));
-    // Every environment loads these, whichever names them.
-    std::erase_if(survey.foreign_files, [&](const std::string& path) {
-      return repository::parent_of(path) == directory &&
-             (repository::last_name(path).starts_with("terraform.") || path.find(".auto.") != std::string::npos);
-    });
-    for (const std::string& path : files_of_environment(environment, directory))
+  for (const driver::RootEnvironment& environment : root->choices_for(option)) {
+    Survey& survey = out.emplace_back(Surveyor(directory, repository, environment, *root, states.get()).run());
+    for (const std::string& path : files_of_environment(environment, directory)) {
       survey.inputs.insert({Input::Kind::Read, path, ""});
+      files->insert(path);
+    }
   }
-  if (out.empty()) out.push_back(Surveyor(directory, repository, std::nullopt, {}).run());
+  // Every environment loads these, whichever names them.
+  std::erase_if(*files, [&](const std::string& path) {
+    return repository::parent_of(path) == directory &&
+           (repository::last_name(path).starts_with("terraform.") || path.find(".auto.") != std::string::npos);
+  });
+  if (out.empty()) out.push_back(Surveyor(directory, repository, std::nullopt, *root, nullptr).run());
   for (Survey& survey : out) {
-    survey.is_excluded = root.is_excluded;
-    survey.external_states = root.external_states;
+    survey.environment_files = files;
+    survey.is_excluded = root->is_excluded;
+    survey.external_states = root->external_states;
   }
+  driver::Compilation settings;
+  if (root->has_diagnostics) driver::describe_root(directory, settings.sources, settings.names, settings.diags);
   const auto error = std::ranges::find(settings.diags.all(), Severity::Error, &Diagnostic::severity);
   if (error != settings.diags.all().end())
     out.front().settings_error = fmt::format("{}: {}", place_in(repository, directory, settings.sources, error->range),

@@ -1,6 +1,7 @@
 // All that can reach one environment of a directory if it is a root: files, states and other roots.
 #pragma once
 
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -8,7 +9,8 @@
 
 #include "tools/driver/affected/input.h"
 #include "tools/driver/affected/repository.h"
-#include "tools/driver/repository/state_links.h"
+#include "tools/driver/compile/root_description.h"
+#include "tools/driver/repository/state_reads.h"
 
 namespace pravo::affected {
 
@@ -16,8 +18,9 @@ namespace pravo::affected {
 struct Survey {
   std::string directory;
   std::optional<driver::RootEnvironment> environment;  // if one is declared
-  std::set<std::string> foreign_files;                 // that only its other environments name
-  std::string settings_error;                          // in the `pravoc.hcl` that describes it
+  // The files that any of its environments names. They reach only those that do.
+  std::shared_ptr<const std::set<std::string>> environment_files;
+  std::string settings_error;  // in the `pravoc.hcl` that describes it
   std::vector<std::string> external_states;
   bool is_excluded = false;
   std::string_view kind = "terraform";

@@ -36,15 +36,20 @@ std::optional<size_t> only_writer(const std::vector<repository::StateLink>& link
   return found.size() == 1 ? std::optional(*found.begin()) : std::nullopt;
 }
 
-Diagnostics shared_states_of(const StateSummary& root, std::span<const StateSummary> earlier) {
-  Diagnostics out;
-  for (const StateSummary& other : earlier)
-    for (size_t a = 0; a < root.environments.size(); ++a)
-      for (size_t b = 0; b < other.environments.size(); ++b)
-        if (out.empty() && repository::is_same_state(root.written[a], other.written[b]))
-          out.emit({}, diag::EnvironmentConflict,
-                   repository::shared_state_text(with_environment(other.directory, other.environments[b].name),
-                                                 with_environment(root.directory, root.environments[a].name)));
+// For each declared root that has the state of an earlier one, the message.
+std::map<size_t, std::string> find_shared_states(const std::vector<StateSummary>& roots) {
+  std::map<size_t, std::string> out;
+  repository::StateWriters earlier;
+  std::vector<std::string> labels;
+  for (size_t i = 0; i < roots.size(); ++i) {
+    const StateSummary& root = roots[i];
+    for (size_t n = 0; n < root.environments.size(); ++n) {
+      labels.push_back(with_environment(root.directory, root.environments[n].name));
+      if (const std::vector<size_t> others = earlier.writers_of(root.written[n].usual); !others.empty())
+        out.try_emplace(i, repository::shared_state_text(labels[others.front()], labels.back()));
+    }
+    for (size_t n = 0; n < root.environments.size(); ++n) earlier.add(root.written[n]);
+  }
   return out;
 }
 
@@ -141,19 +146,22 @@ bool is_about_other_state(std::string_view id) {
 }
 
 LinkedStates::LinkedStates(std::vector<StateSummary> summaries)
-    : summaries_(std::move(summaries)), links_(summaries_.size()), outputs_(summaries_.size()) {
+    : summaries_(std::move(summaries)),
+      shared_(find_shared_states(summaries_)),
+      links_(summaries_.size()),
+      outputs_(summaries_.size()) {
   std::map<std::string_view, size_t> units;
   for (size_t i = 0; i < summaries_.size(); ++i)
     if (summaries_[i].is_unit) units.emplace(summaries_[i].real, i);
-  std::vector<repository::StateAddress> written;
+  repository::StateWriters written;
   std::vector<size_t> owners;
   for (size_t i = 0; i < summaries_.size(); ++i) {
     StateSummary& summary = summaries_[i];
     // The configuration in the directory of a unit is a part of that unit.
     const auto unit = units.find(summary.real);
     if (unit != units.end() && unit->second != i && !summaries_[unit->second].written.empty()) continue;
-    written.insert(written.end(), summary.written.begin(), summary.written.end());
-    owners.resize(written.size(), unit == units.end() ? i : unit->second);
+    for (const repository::StateAddress& one : summary.written) written.add(one);
+    owners.resize(owners.size() + summary.written.size(), unit == units.end() ? i : unit->second);
   }
   std::set<size_t> writers;
   for (size_t i = 0; i < summaries_.size(); ++i) {
@@ -161,8 +169,7 @@ LinkedStates::LinkedStates(std::vector<StateSummary> summaries)
       std::optional<size_t>& writer = links_[i].emplace_back();
       if (read.kind == StateUse::Kind::Dependency) {
         if (const auto unit = units.find(read.unit); unit != units.end()) writer = unit->second;
-      } else if (const std::optional<size_t> found =
-                     only_writer(repository::resolve_link(read.address, written), owners)) {
+      } else if (const std::optional<size_t> found = only_writer(written.resolve(read.address), owners)) {
         // `terraform_remote_state` cannot read the state of a specification.
         if (read.kind != StateUse::Kind::RemoteState || !summaries_[*found].is_specification) writer = found;
       }
@@ -257,7 +264,8 @@ std::unique_ptr<CheckedRoot> LinkedStates::check_reader(size_t reader, const Env
   for (size_t n = 0; n < summary.reads.size(); ++n)
     if (const std::optional<size_t> writer = links_[reader][n])
       check.check(summary.reads[n], summaries_[*writer], outputs_[*writer]);
-  Diagnostics own = shared_states_of(summary, std::span(summaries_).first(reader));
+  Diagnostics own;
+  if (shared_.contains(reader)) own.emit({}, diag::EnvironmentConflict, shared_.at(reader));
   if (compilation.diags.empty() && own.empty()) return nullptr;
   compilation.diags.sort(compilation.sources);
 

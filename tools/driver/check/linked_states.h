@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -36,6 +37,7 @@ class LinkedStates {
   StateOutputs outputs_of(const StateSummary& writer) const;
 
   std::vector<StateSummary> summaries_;
+  std::map<size_t, std::string> shared_;                   // the message for a root with the state of another
   std::vector<std::vector<std::optional<size_t>>> links_;  // the writer, by reader and by read
   std::vector<size_t> writers_;                            // that another one reads
   std::vector<std::string> configurations_;                // sorted

@@ -7,6 +7,7 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/program/walk.h"
+#include "tools/driver/repository/discovery.h"
 #include "tools/driver/repository/output_references.h"
 #include "tools/driver/repository/real_paths.h"
 #include "tools/driver/repository/terragrunt_dependencies.h"
@@ -66,9 +67,9 @@ StateSummary summarise_loaded_root(CheckedRoot& root) {
   StateSummary out = summary_for(root.directory);
   if (out.real.empty() || root.library || !compilation.configuration->readable()) return out;
   out.environments = described_root(compilation, root.directory).root.environments;
-  for (const RootEnvironment& one : out.environments)
-    out.written.push_back(repository::written_state(compilation, out.real, &one));
-  if (out.written.empty()) out.written = {repository::written_state(compilation, out.real, nullptr)};
+  const repository::RootBackend backend = repository::backend_of(compilation, out.real);
+  for (const RootEnvironment& one : out.environments) out.written.push_back(backend.written_in(one));
+  if (out.written.empty()) out.written = {repository::discover_written_state(compilation, out.real)};
   out.configurations = {root.directory};
   out.is_specification = compilation.is_specification();
   return out;

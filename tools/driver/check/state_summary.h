@@ -8,8 +8,9 @@
 #include <vector>
 
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/repository/directories.h"
-#include "tools/driver/repository/state_links.h"
+#include "tools/driver/repository/state_reads.h"
 
 namespace pravo::driver {
 

@@ -38,12 +38,14 @@ RootDescription checked_description(Compilation& c, const RootOptions& options) 
   const std::string directory = c.environment.resolve(options.directory);
   const auto& [root, diags] = described_root(c, options.directory);
   for (const Diagnostic& d : diags.all()) c.diags.add(d);
+  if (root.environments.empty()) return root;
+  const repository::RootStates states(repository::backend_of(c, load::real_path(directory).value_or("/")), root, "");
   for (const RootEnvironment& one : root.environments) {
     for (const std::string& path : one.backend_files)
       if (load::file_kind(load::join_path(directory, path)) == load::FileKind::Missing)
         c.diags.emit(one.header, diag::FileUnreadable, load::join_path(options.directory, path),
                      "no such file or directory");
-    if (!c.diags.has_errors()) check_declaration(c, directory, one, root.environments, c.diags);
+    if (!c.diags.has_errors()) check_declaration(c, root, states, one);
   }
   if (!root.environments.empty() && c.is_terraform()) note_undeclared_files(c, root.environments);
   return root;

@@ -1,5 +1,6 @@
 #include "tools/driver/compile/settings_backend.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include <llvm/ADT/StringRef.h>
@@ -12,6 +13,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/load.h"
+#include "runtime/backend/kinds/kinds.h"
 
 namespace pravo::driver {
 
@@ -80,6 +82,18 @@ bool has_settings_backend(const std::string& directory) {
   Compilation c;
   c.prefix = directory + "/";
   return specification_block(c, c.diags).has_value();
+}
+
+void add_backend_options(load::BackendBlock& block, const std::vector<std::string>& arguments, Compilation& c,
+                         Diagnostics& diags) {
+  const remote::BackendKind* kind = remote::find_backend_kind(block.type);
+  const auto is_compound = [&](std::string_view name) {
+    return kind != nullptr && std::ranges::any_of(kind->settings, [&](const remote::Setting& setting) {
+             return setting.name == name && !setting.type.is_primitive();
+           });
+  };
+  for (const std::string& given : arguments)
+    load::add_backend_config(block, given, is_compound, c.sources, c.names, diags);
 }
 
 }  // namespace pravo::driver

@@ -1,8 +1,10 @@
-// The settings of `pravoc.hcl` that say where a specification keeps its state: `backend` and `workspace_tag`.
+// The settings of `pravoc.hcl` that say where a state is: `backend` and `workspace_tag` of a specification, and the
+// options that an environment adds to a backend.
 #pragma once
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "frontend/terraform/load/backend_block.h"
 #include "tools/driver/compile/compile.h"
@@ -19,5 +21,9 @@ std::string workspace_tag(Compilation& c, Diagnostics& diags);
 void refuse_settings_backend(Compilation& c, FileId file, Diagnostics& diags);
 // Whether the settings file of a directory has a `backend` block.
 bool has_settings_backend(const std::string& directory);
+
+// Adds arguments like those of `-backend-config`.
+void add_backend_options(load::BackendBlock& block, const std::vector<std::string>& arguments, Compilation& compilation,
+                         Diagnostics& diags);
 
 }  // namespace pravo::driver

@@ -13,7 +13,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/preview/root_queue.h"
-#include "tools/driver/repository/state_links.h"
+#include "tools/driver/repository/state_reads.h"
 #include "tools/driver/run/plan_review.h"
 
 namespace pravo::driver {

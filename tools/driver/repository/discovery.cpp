@@ -4,6 +4,7 @@
 #include <map>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 #include <re2/re2.h>
 
 #include "frontend/terraform/load/file_names.h"
@@ -19,18 +20,29 @@ namespace pravo::repository {
 namespace {
 
 // What remains of a name without the words that say what kind of file or directory it is.
-std::string distinctive_name(std::string name) {
+std::string without_generic_words(std::string name) {
   static const std::string kWords =
-      "(auto|azurerm|backends?|cfg|conf|configs?|consul|environments?|envs?|gcs|hcl|http|json|pg|s3|"
-      "terraform|tfbackends?|tfvars|values|variables|vars|workspaces)";
+      "(auto|backends?|cfg|conf|configs?|environments?|envs?|hcl|json|terraform|tfbackends?|tfvars|values|variables|"
+      "vars|workspaces)";
   static const RE2 kOuter(fmt::format("^({0}([._-]|$))+|([._-]{0})+$", kWords));
   RE2::GlobalReplace(&name, kOuter, "");
   return name;
 }
 
+// Only a backend that does not say where its states are takes its settings from a shared file.
+bool needs_shared_file(const RootBackend& backend) {
+  const StateName state = *backend.settings.possible_states(Shape::text("default")).begin();
+  if (backend.is_computed) return false;
+  if (!state.container.empty()) return state.container.starts_with(kAnyText);
+  return (state.server.empty() ? state.key : state.server).starts_with(kAnyText);
+}
+
 class Discoverer {
  public:
-  explicit Discoverer(const driver::Compilation& c) : c_(c), root_(c.terraform().root()) {}
+  explicit Discoverer(const driver::Compilation& c)
+      : c_(c),
+        root_(c.terraform().root()),
+        lacks_place_(root_.backend && needs_shared_file(backend_of(c, root_.canonical))) {}
 
   Discovery run() {
     search(".", "", 0);
@@ -58,17 +70,20 @@ class Discoverer {
 
  private:
   bool lacks_files() const {
-    return named_.empty() || (lacks_place() && std::ranges::none_of(named_, [](const auto& entry) {
+    return named_.empty() || (lacks_place_ && std::ranges::none_of(named_, [](const auto& entry) {
                                 return entry.second.sets_backend();
                               }));
   }
 
-  // Only such a backend takes its settings from a shared file.
-  bool lacks_place() const {
-    constexpr std::string_view kPlaces[] = {"address", "bucket", "conn_str", "path", "storage_account_name"};
-    return root_.backend && std::ranges::none_of(root_.backend->config.attributes, [&](const load::Attribute& one) {
-             return std::ranges::count(kPlaces, c_.names.text(one.name.id)) > 0;
-           });
+  // Also without the type of the backend, as in `prod.s3.tfbackend`. An environment may be called `local`.
+  std::string distinctive_name(const std::string& written) const {
+    std::string name = without_generic_words(written);
+    if (!root_.backend || root_.backend->type == "local") return name;
+    const std::string& type = root_.backend->type;
+    for (const char separator : {'.', '_', '-'})
+      if (llvm::StringRef rest(name); rest.consume_front(type + separator) || rest.consume_back(separator + type))
+        return without_generic_words(rest.str());
+    return name == type ? "" : name;
   }
 
   // `name` is the one that the directory suggests.
@@ -106,9 +121,9 @@ class Discoverer {
     const std::string name = !of_directory.empty() && (depth == 2 || own.empty()) ? of_directory : own;
     const bool is_outside = path.starts_with("../");
     // Outside of the root, `prod/db.tfvars` is for the root `db`.
-    if (is_outside && ((own != name && own != last_name(root_.canonical) && !RE2::FullMatch(own, kCommon)) ||
-                       !(is_backend ? lacks_place() && (!has_names_ || named_.contains(name))
-                                    : !has_names_ && sets_a_variable(path))))
+    if (is_outside &&
+        ((own != name && own != last_name(root_.canonical) && !RE2::FullMatch(own, kCommon)) ||
+         !(is_backend ? lacks_place_ && (!has_names_ || named_.contains(name)) : !has_names_ && sets_a_variable(path))))
       return;
     if (RE2::FullMatch(own, kPartial) || (!name.empty() && !driver::is_workspace_name(name))) {
       if (!is_backend && !is_outside) out_.unassigned.push_back(path);
@@ -132,6 +147,7 @@ class Discoverer {
 
   const driver::Compilation& c_;
   const load::Module& root_;
+  const bool lacks_place_;
   driver::RootEnvironment common_;
   std::map<std::string, driver::RootEnvironment> named_;
   bool has_names_ = false;  // nearer files have given them
@@ -141,5 +157,15 @@ class Discoverer {
 }  // namespace
 
 Discovery discover_environments(const driver::Compilation& compilation) { return Discoverer(compilation).run(); }
+
+StateAddress discover_written_state(const driver::Compilation& compilation, const std::string& directory) {
+  const RootBackend backend = backend_of(compilation, directory);
+  StateAddress out = backend.written_in({});
+  const auto is_named = [](const StateName& state) { return is_exact(state.container + state.key); };
+  if (!compilation.is_terraform() || std::ranges::any_of(out.possible, is_named)) return out;
+  for (const driver::RootEnvironment& guess : discover_environments(compilation).environments)
+    if (guess.sets_backend()) out.guesses.merge(backend.written_in(guess).possible);
+  return out;
+}
 
 }  // namespace pravo::repository

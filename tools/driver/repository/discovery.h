@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/driver/compile/root_description.h"
+#include "tools/driver/repository/root_states.h"
 
 namespace pravo::repository {
 
@@ -15,5 +15,8 @@ struct Discovery {
 
 // Of a readable configuration in the Terraform language.
 Discovery discover_environments(const driver::Compilation& compilation);
+
+// The state of a root without declared environments, with a guess for each backend file. `directory` is its real path.
+StateAddress discover_written_state(const driver::Compilation& compilation, const std::string& directory);
 
 }  // namespace pravo::repository

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include <fmt/format.h>
+#include <re2/re2.h>
 
 #include "tools/driver/repository/pattern.h"
 
@@ -11,86 +12,74 @@ namespace pravo::repository {
 
 namespace {
 
-bool may_be_same(const StateAddress::Settings& a, const StateAddress::Settings& b) {
-  return std::ranges::all_of(a, [&](const auto& setting) {
-    const auto other = b.find(setting.first);
-    return other == b.end() || std::ranges::any_of(setting.second, [&](const std::string& text) {
-             return std::ranges::any_of(other->second, [&](const std::string& t) { return overlap(text, t); });
-           });
-  });
-}
-
-bool is_surely_written(const StateAddress::Settings& read, const StateAddress::Settings& written) {
-  return !read.empty() && std::ranges::all_of(read, [&](const auto& setting) {
-    const auto other = written.find(setting.first);
-    return other != written.end() && setting.second.size() == 1 && is_exact(*setting.second.begin()) &&
-           other->second.contains(*setting.second.begin());
-  });
-}
-
 // Whether both name the same, apart from the workspace.
-bool is_spelt_out(const Shape::Texts& read, const Shape::Texts& written) {
-  if (read.size() != 1 || read.begin()->find(kAnyText) != std::string::npos) return false;
-  const std::string& name = *read.begin();
-  return written.contains(name) || (is_exact(name) && std::ranges::any_of(written, [&](const std::string& text) {
-                                      return text.find(kAnyText) == std::string::npos && overlap(name, text);
-                                    }));
+bool is_spelt_out(const std::string& read, const std::string& written) {
+  return read.find(kAnyText) == std::string::npos && written.find(kAnyText) == std::string::npos &&
+         (read == written || (is_exact(read) && overlap(read, written)));
 }
 
-// The place that holds the state, such as a bucket, often comes from a variable or from `-backend-config`. The name of
-// the state is then enough, unless it is one that everybody uses.
-bool is_evidently_written(const StateAddress::Settings& read, const StateAddress::Settings& written) {
-  constexpr std::string_view kPlaces[] = {"bucket", "container_name", "organization", "storage_account_name"};
-  constexpr std::string_view kCommonNames[] = {"state", "terraform", "terraform.tfstate", "terraform/state", "tfstate"};
-  if (read.empty()) return false;
-  bool same_place = true;
-  bool common_name = false;
-  for (const auto& [name, texts] : read) {
-    const auto other = written.find(name);
-    const bool same = other != written.end() && is_spelt_out(texts, other->second);
-    if (std::ranges::count(kPlaces, name) > 0)
-      same_place &= same;
-    else if (!same)
-      return false;
-    else
-      common_name |= std::ranges::count(kCommonNames, *texts.begin()) > 0;
-  }
-  return (same_place || !common_name) && may_be_same(read, written);
+// The container, such as a bucket, often comes from a variable or from `-backend-config`. The key is then enough,
+// unless it is one that everybody uses.
+bool is_evidently_written(const StateName& read, const StateName& written) {
+  static const RE2 kCommonKey("(default|state|terraform|tfstate|[./])*");
+  return is_spelt_out(read.key, written.key) && compare_states(read, written) != Sameness::Different &&
+         (is_spelt_out(read.container, written.container) || !RE2::FullMatch(read.key, kCommonKey));
+}
+
+bool any_pair(const StateNames& read, const StateNames& written, bool (*holds)(const StateName&, const StateName&)) {
+  return std::ranges::any_of(read, [&](const StateName& a) {
+    return std::ranges::any_of(written, [&](const StateName& b) { return holds(a, b); });
+  });
 }
 
 std::optional<Evidence> evidence_of(const StateAddress& reader, const StateAddress& writer) {
-  if (reader.backend.empty() || writer.backend.empty()) return Evidence::Possible;
   const bool knows_workspaces = !reader.stored.empty() && !writer.stored.empty();
-  const StateAddress::Settings& read = knows_workspaces ? reader.stored : reader.settings;
-  const StateAddress::Settings& written = knows_workspaces ? writer.stored : writer.settings;
-  if (reader.backend != writer.backend || !may_be_same(read, written)) return std::nullopt;
-  if (is_surely_written(read, written)) return Evidence::Certain;
-  const auto is_evident = [&](const StateAddress::Settings& one) { return is_evidently_written(read, one); };
-  return is_evident(written) || std::ranges::any_of(writer.guesses, is_evident) ? Evidence::Likely : Evidence::Possible;
+  const StateNames& read = knows_workspaces ? reader.stored : reader.possible;
+  const StateNames& written = knows_workspaces ? writer.stored : writer.possible;
+  if (!any_pair(read, written,
+                [](const StateName& a, const StateName& b) { return compare_states(a, b) != Sameness::Different; }))
+    return std::nullopt;
+  const auto has_one = [&](std::string StateName::*part) {
+    return std::ranges::count(read, (*read.begin()).*part, part) == std::ssize(read);
+  };
+  if (!has_one(&StateName::key)) return Evidence::Possible;
+  if (has_one(&StateName::container) && any_pair(read, written, are_namesakes)) return Evidence::Certain;
+  return any_pair(read, written, is_evidently_written) || any_pair(read, writer.guesses, is_evidently_written)
+             ? Evidence::Likely
+             : Evidence::Possible;
 }
 
 }  // namespace
 
-std::vector<StateLink> resolve_link(const StateAddress& read, const std::vector<StateAddress>& written) {
+void StateWriters::add(StateAddress written) {
+  by_key_[written.usual.container + written.usual.key].push_back(written_.size());
+  written_.push_back(std::move(written));
+}
+
+std::vector<size_t> StateWriters::namesakes_of(const StateName& state) const {
+  const auto found = by_key_.find(state.container + state.key);
+  if (found == by_key_.end() || !is_exact(found->first)) return {};
+  std::vector<size_t> out = found->second;
+  std::erase_if(out, [&](size_t writer) { return !are_namesakes(state, written_[writer].usual); });
+  return out;
+}
+
+std::vector<size_t> StateWriters::writers_of(const StateName& state) const {
+  std::vector<size_t> out = namesakes_of(state);
+  std::erase_if(out, [&](size_t writer) { return compare_states(state, written_[writer].usual) != Sameness::Same; });
+  return out;
+}
+
+std::vector<StateLink> StateWriters::resolve(const StateAddress& read) const {
   std::vector<StateLink> out;
-  for (size_t i = 0; i < written.size(); ++i)
-    if (const std::optional<Evidence> evidence = evidence_of(read, written[i])) out.push_back({i, *evidence});
+  for (const size_t writer : writers_of(read.usual)) out.push_back({writer, Evidence::Certain});
+  if (!out.empty()) return out;
+  for (size_t i = 0; i < written_.size(); ++i)
+    if (const std::optional<Evidence> evidence = evidence_of(read, written_[i])) out.push_back({i, *evidence});
   // Two roots do not share a state, so one whose backend is partial has another.
   if (std::ranges::count(out, Evidence::Certain, &StateLink::evidence) > 0)
     std::erase_if(out, [](const StateLink& link) { return link.evidence != Evidence::Certain; });
   return out;
-}
-
-bool is_same_address(const StateAddress& a, const StateAddress& b) {
-  return a.backend == b.backend && a.server == b.server &&
-         (a.stored.empty() ? a.settings : a.stored) == (b.stored.empty() ? b.settings : b.stored);
-}
-
-bool is_same_state(const StateAddress& a, const StateAddress& b) {
-  constexpr std::string_view kGlobal[] = {"azurerm", "gcs", "http", "local", "s3"};
-  const auto is_named = [](const auto& setting) { return std::ranges::any_of(setting.second, is_exact); };
-  return is_same_address(a, b) && std::ranges::count(kGlobal, a.backend) > 0 &&
-         std::ranges::all_of(a.stored.empty() ? a.settings : a.stored, is_named);
 }
 
 std::string shared_state_text(const std::string& a, const std::string& b) {

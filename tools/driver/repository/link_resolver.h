@@ -1,33 +1,44 @@
-// Which root writes the state that another one reads, for `check`, `affected` and the preview.
+// Which root writes a state, for the guards, `check` and `affected`.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <vector>
 
-#include "tools/driver/repository/state_links.h"
+#include "tools/driver/repository/state_address.h"
 
 namespace pravo::repository {
 
 enum class Evidence : uint8_t {
   Possible,  // nothing rules it out
-  Likely,    // the name of the state matches but its place is not known, or a discovered backend file matches
+  Likely,    // the key matches but its container is not known, or a discovered backend file matches
   Certain,
 };
 
 struct StateLink {
-  size_t writer = 0;  // an index of `written`
+  size_t writer = 0;
   Evidence evidence = Evidence::Possible;
 };
 
-// Either certain links, or all that are not ruled out. In the second case, the writer may also be elsewhere.
-std::vector<StateLink> resolve_link(const StateAddress& read, const std::vector<StateAddress>& written);
+// Writers are numbered in the order in which they are added.
+class StateWriters {
+ public:
+  void add(StateAddress written);
+  const StateAddress& operator[](size_t writer) const { return written_[writer]; }
 
-// Whether two writers are spelt alike.
-bool is_same_address(const StateAddress& a, const StateAddress& b);
-// Whether two writers certainly have one state. It cannot tell where a name is unique only on its server.
-bool is_same_state(const StateAddress& a, const StateAddress& b);
+  // Those whose usual state is this one, or has its container and key on any server.
+  std::vector<size_t> namesakes_of(const StateName& state) const;
+  // Those whose usual state is this one.
+  std::vector<size_t> writers_of(const StateName& state) const;
+  // Either certain links, or all that are not ruled out. In the second case, the writer may also be elsewhere.
+  std::vector<StateLink> resolve(const StateAddress& read) const;
 
-// The message for two such roots.
+ private:
+  std::vector<StateAddress> written_;
+  std::map<std::string, std::vector<size_t>> by_key_;
+};
+
+// The message for two roots with one state.
 std::string shared_state_text(const std::string& a, const std::string& b);
 
 }  // namespace pravo::repository

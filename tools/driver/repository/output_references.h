@@ -7,7 +7,7 @@
 
 #include "ir/diagnostics/source.h"
 #include "tools/driver/repository/program_shapes.h"
-#include "tools/driver/repository/state_links.h"
+#include "tools/driver/repository/state_reads.h"
 
 namespace pravo::repository {
 

@@ -243,7 +243,8 @@ class UnitReader {
     if (state.is_compound() || state.is_unknown()) {
       backend_ |= state.at("backend");
       backend_arguments_ |= state.at("config");
-      unit_.state = written_state(backend_, backend_arguments_, directory_);
+      unit_.state =
+          address_of_writer({backend_.exact() == nullptr ? "" : *backend_.exact(), backend_arguments_, directory_}, "");
     }
     const Shape generated = file.at("generate").elements().at("contents");
     unit_.values.push_back(generated);

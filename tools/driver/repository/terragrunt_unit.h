@@ -11,7 +11,7 @@
 
 #include "tools/driver/repository/generate_blocks.h"
 #include "tools/driver/repository/shape.h"
-#include "tools/driver/repository/state_links.h"
+#include "tools/driver/repository/state_address.h"
 
 namespace pravo::repository {
 

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
+#include "frontend/terraform/load/file_system.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/program/target.h"
-#include "ir/value/json_codec.h"
 #include "runtime/backend/kinds/kinds.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/settings_backend.h"
@@ -58,30 +58,27 @@ std::string overridden_name(const std::vector<std::string>& declared, std::vecto
 
 class EnvironmentGuard {
  public:
-  EnvironmentGuard(Compilation& c, std::string directory, const RootEnvironment& selected, Diagnostics& diags)
-      : c_(c),
-        directory_(std::move(directory)),
-        selected_(selected),
-        diags_(diags),
-        block_(find_remote_block(c, ignored_)),
-        tag_(workspace_tag(c, ignored_)) {}
+  EnvironmentGuard(Compilation& c, const RootDescription& root, const repository::RootStates& states,
+                   const RootEnvironment& selected, Diagnostics& diags)
+      : c_(c), root_(root), states_(states), selected_(selected), diags_(diags), tag_(states.backend.workspace_tag) {}
 
-  void check_declaration(const std::vector<RootEnvironment>& all) {
+  void check_declaration() {
     const std::string workspace = selected_.fixed_workspace(tag_);
     if (!tag_.empty() && !selected_.name.empty() && (workspace.empty() || !selected_.workspace.empty()))
       return refuse(fmt::format("must select its workspace with the tag `{}`", tag_),
                     "set it in `tags`, and no `workspace`");
-    if (selected_.sets_backend() && !block_ && !ignored_.has_errors() && terraform_backend() == nullptr &&
-        !c_.diags.has_errors())
+    // The block may be in the part of a file that has an error.
+    if (!states_.backend.has_block && c_.diags.has_errors() && selected_.sets_backend()) return;
+    if (selected_.sets_backend() && !states_.backend.has_block)
       return refuse("has backend settings, but there is no `backend` block", "add the block, which may be empty");
-    // Its variables may select the state.
-    if (ignored_.has_errors() || (terraform_backend() != nullptr && !terraform_backend()->computed.empty())) return;
-    const std::string place = place_of(selected_);
-    for (const RootEnvironment& other : all)
-      if (other.name != selected_.name && other.fixed_workspace(tag_) == workspace && place_of(other) == place)
-        return refuse(
-            fmt::format("would share its state with `{}`", other.name),
-            "give each its own `workspace`, or its own state in `backend` or `backend_files` of a `roots` block");
+    if (const auto twin = states_.twins.find(selected_.name); twin != states_.twins.end())
+      refuse(
+          fmt::format("would share its state with `{}`", twin->second),
+          selected_.workspace.empty()
+              ? "give each its own state in `backend` or `backend_files` of a `roots` block, or its own `workspace` "
+                "if the backend can have several"
+              : "give each its own `workspace`; if it has one, this backend names a single state, so use `backend` or "
+                "`backend_files` instead, or let a hosted one select by `tags` or `prefix`");
   }
 
   void check_options(const std::vector<RootEnvironment>& all, const std::vector<frontend::VarArgument>& variables) {
@@ -118,39 +115,6 @@ class EnvironmentGuard {
              "omit this `-var-file`; if you mean it, add it to `var_files`, or use `-var`");
   }
 
-  const load::Backend* terraform_backend() const {
-    if (!has_terraform_blocks(c_)) return nullptr;
-    const std::optional<load::Backend>& backend = c_.terraform().root().backend;
-    return backend ? &*backend : nullptr;
-  }
-
-  // The settings that can tell two states apart. A role, a region or a lock table cannot.
-  std::string place_of(const RootEnvironment& environment) {
-    static const RE2 kNames(
-        "address|bucket|config_(context.*|path.*)|conn_str|container_name|datacenter|.*endpoints?|host|key|"
-        "namespace|path|prefix|schema_name|secret_suffix|storage_account_name|table_name|workspace_.*");
-    load::BackendBlock block = block_.value_or(load::BackendBlock());
-    Compilation files;
-    add_backend_options(block, environment.backend_arguments(directory_), files, files.diags);
-    const bool is_default = environment.fixed_workspace(tag_) == "default";
-    std::erase_if(block.arguments, [&](const load::BackendArgument& one) {
-      return !RE2::FullMatch(one.name, kNames) || (is_default && one.name.starts_with("workspace_"));
-    });
-    if (!block_) resolve_paths(block);
-    const Result<std::string> text = encode_json(block.object());
-    return text.ok() && !files.diags.has_errors() ? *text : environment.name;
-  }
-
-  void resolve_paths(load::BackendBlock& local) const {
-    for (load::BackendArgument& one : local.arguments) {
-      if (one.value.kind() != ValueKind::String) continue;
-      std::error_code error;
-      const std::filesystem::path path = std::filesystem::weakly_canonical(
-          std::filesystem::absolute(directory_, error) / one.value.as_string(), error);
-      if (!error) one.value = Value::string(path.string());
-    }
-  }
-
   bool has_file(const RootEnvironment& environment, const std::string& path) const {
     return std::ranges::any_of(environment.var_files, [&](const std::string& own) {
       std::error_code missing;
@@ -160,51 +124,41 @@ class EnvironmentGuard {
 
   void refuse(std::string_view fact, std::string help) {
     diags_
-        .emit(selected_.header, diag::EnvironmentConflict,
+        .emit(root_.range_in(c_.sources, selected_.header), diag::EnvironmentConflict,
               fmt::format("{}{} {}", c_.prefix.empty() ? "" : fmt::format("in `{}`, ", c_.prefix),
                           environment_title(selected_), fact))
         .help(std::move(help));
   }
 
   Compilation& c_;
-  std::string directory_;
+  const RootDescription& root_;
+  const repository::RootStates& states_;
   const RootEnvironment& selected_;
   Diagnostics& diags_;
-  Diagnostics ignored_;  // find_backend() reports these
-  std::optional<load::BackendBlock> block_;
-  std::string tag_;  // that selects the workspace
+  const std::string& tag_;  // that selects the workspace
 };
 
 }  // namespace
 
 bool check_environment(Compilation& c, const std::vector<frontend::VarArgument>& variables, Diagnostics& diags) {
   const size_t errors = diags.error_count();
-  const RootDescription root = describe_root(c.environment.resolve("."), c.sources, c.names, diags);
+  const std::string directory = load::real_path(c.environment.resolve(".")).value_or("");
+  const std::shared_ptr<const RootDescription> root = description_of(directory);
+  if (root->has_diagnostics) describe_root(directory, c.sources, c.names, diags);
   if (diags.error_count() > errors) return false;
   const std::string name = c.environment.get(kEnvironmentVariable);
-  const std::vector<RootEnvironment>& all = root.choices_for(name);
+  const std::vector<RootEnvironment>& all = root->choices_for(name);
   if (name.empty() && all.empty()) return true;
-  const RootEnvironment* selected = find_environment(root, name);
+  const RootEnvironment* selected = find_environment(*root, name);
   if (selected == nullptr) {
     report_no_selection(all, name, diags);
     return false;
   }
-  EnvironmentGuard guard(c, c.environment.resolve("."), *selected, diags);
-  guard.check_declaration(all);
+  const std::shared_ptr<const repository::RootStates> states = repository::states_of(directory, name);
+  EnvironmentGuard guard(c, *root, *states, *selected, diags);
+  guard.check_declaration();
   guard.check_options(all, variables);
   return diags.error_count() == errors;
-}
-
-void add_backend_options(load::BackendBlock& block, const std::vector<std::string>& arguments, Compilation& c,
-                         Diagnostics& diags) {
-  const remote::BackendKind* kind = remote::find_backend_kind(block.type);
-  const auto is_compound = [&](std::string_view name) {
-    return kind != nullptr && std::ranges::any_of(kind->settings, [&](const remote::Setting& setting) {
-             return setting.name == name && !setting.type.is_primitive();
-           });
-  };
-  for (const std::string& given : arguments)
-    load::add_backend_config(block, given, is_compound, c.sources, c.names, diags);
 }
 
 std::vector<std::string> environment_backend_arguments(const Compilation& c) {
@@ -248,9 +202,9 @@ std::string advice_to_initialize(const Compilation& c) {
   return fmt::format("run `pravoc init{}{}`", name.empty() ? "" : " -environment=", name);
 }
 
-void check_declaration(Compilation& c, const std::string& directory, const RootEnvironment& environment,
-                       const std::vector<RootEnvironment>& all, Diagnostics& diags) {
-  EnvironmentGuard(c, directory, environment, diags).check_declaration(all);
+void check_declaration(Compilation& c, const RootDescription& root, const repository::RootStates& states,
+                       const RootEnvironment& environment) {
+  EnvironmentGuard(c, root, states, environment, c.diags).check_declaration();
 }
 
 }  // namespace pravo::driver

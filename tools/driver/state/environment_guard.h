@@ -6,6 +6,7 @@
 
 #include "frontend/terraform/load/backend_block.h"
 #include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/repository/root_states.h"
 #include "tools/driver/state/remote_record.h"
 
 namespace pravo::driver {
@@ -14,10 +15,6 @@ namespace pravo::driver {
 // no option contradicts.
 bool check_environment(Compilation& compilation, const std::vector<frontend::VarArgument>& variables,
                        Diagnostics& diags);
-
-// Adds arguments like those of `-backend-config`.
-void add_backend_options(load::BackendBlock& block, const std::vector<std::string>& arguments, Compilation& compilation,
-                         Diagnostics& diags);
 
 // Those of the selected environment.
 std::vector<std::string> environment_backend_arguments(const Compilation& compilation);
@@ -33,7 +30,7 @@ bool check_recorded_environment(Compilation& compilation, const load::BackendBlo
 std::string advice_to_initialize(const Compilation& compilation);
 
 // For `check` and `affected`: the faults for which every run in this environment of the root would be refused.
-void check_declaration(Compilation& compilation, const std::string& directory, const RootEnvironment& environment,
-                       const std::vector<RootEnvironment>& all, Diagnostics& diags);
+void check_declaration(Compilation& compilation, const RootDescription& root, const repository::RootStates& states,
+                       const RootEnvironment& environment);
 
 }  // namespace pravo::driver
