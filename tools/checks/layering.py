@@ -44,9 +44,9 @@ FOLDERS = """
     runtime/exec/plan/parts runtime/exec/plan/* runtime/exec/plan/staging runtime/exec/plan/objects
     runtime/exec/plan/stale runtime/exec/plan runtime/exec/apply runtime/exec/guards runtime/exec/graph runtime/partial
     runtime runtime/testing runtime/testing/providers
-    tools/driver/compile tools/driver/install tools/driver/repository tools/driver/state tools/driver/migration
-    tools/driver/check tools/driver/affected tools/driver/run tools/driver/tftest tools/driver/compare
-    tools/driver/review tools/driver/preview tools/driver/drift tools/driver/fix
+    tools/driver/compile tools/driver/install tools/driver/repository tools/driver/state tools/driver/run
+    tools/driver/tftest tools/driver/compare tools/driver/review tools/driver/affected tools/driver/preview
+    tools/driver/drift tools/driver/migration tools/driver/check tools/driver/fix
     tools/driver/editor/analysis tools/driver/editor tools/driver/editor/*
     tools/pravoc/terminal tools/pravoc/process tools/pravoc/options tools/pravoc/ui tools/pravoc/formats
     tools/pravoc/lsp tools/pravoc/console tools/pravoc/commands tools/pravoc tools/*
@@ -215,6 +215,9 @@ def self_test():
         ("runtime/builtin/mine/a.cpp", "runtime/builtin/sdk/b.h", True),
         ("runtime/builtin/null/a.cpp", "runtime/builtin/tls/b.h", False),
         ("runtime/new/a.cpp", "runtime/state/b.h", False),
+        # A run must not depend on the linter, nor on a survey of the whole repository.
+        *((f"tools/driver/{user}/a.cpp", f"tools/driver/{used}/b.h", False)
+          for user in ("repository", "state", "run") for used in ("check", "affected")),
     ]:
         assert (order_problems({path: f'#include "{target}"', target: ""}) == []) == allowed, (path, target)
     assert order_problems({"ir/eval/a.cpp": '#include "ir/value.h"'})

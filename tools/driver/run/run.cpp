@@ -21,7 +21,6 @@
 #include "runtime/support/visible.h"
 #include "runtime/unevaluated_code.h"
 #include "runtime/validate.h"
-#include "tools/driver/affected/shared_state.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/preflight.h"
 #include "tools/driver/compile/required_provider.h"
@@ -41,6 +40,7 @@
 #include "tools/driver/state/environment_guard.h"
 #include "tools/driver/state/hosted_workspaces.h"
 #include "tools/driver/state/missing_workspace.h"
+#include "tools/driver/state/shared_state.h"
 
 namespace pravo::driver {
 
@@ -68,6 +68,13 @@ std::string local_state_of(const std::optional<StatePlace>& place, const std::st
 
 bool is_for_other_file(const runtime::Plan& plan, const std::optional<StatePlace>& place) {
   return !plan.local_state.empty() && plan.local_state != local_state_of(place, plan.workspace);
+}
+
+bool destroys_without_allowance(const runtime::Plan& plan, const runtime::PlanOptions& options) {
+  return std::ranges::any_of(plan.changes, [&](const runtime::InstanceChange& change) {
+    return change.address.resource.mode == ResourceMode::Managed && runtime::is_destroy(change.action) &&
+           !options.allows_destroy(change.address);
+  });
 }
 
 // Terraform shows these words to whoever waits for the lock.
@@ -233,9 +240,6 @@ bool Run::select_workspace() {
   Compilation& c = *compilation_;
   const size_t errors = c.diags.error_count();
   if (!check_environment(c, settings_.variables, c.diags)) return false;
-  // A local backend needs no `init`, and another root may have changed since.
-  if (const std::string fault = writes_state() ? affected::find_shared_state(c.environment) : ""; !fault.empty())
-    c.diags.emit({}, diag::EnvironmentConflict, printable(fault));
   environment_ = selected_environment(c.environment).value_or(RootEnvironment()).name;
   if (!environment_.empty() && !settings_.state_path.empty())
     c.diags
@@ -296,6 +300,8 @@ bool Run::open_state() {
     place_->cipher = encryption_.state;
     place_->stop = host_.signals.stop;
     place_->notice = host_.notice;
+    // A local backend needs no `init`, and another root may have changed since.
+    if (writes_state() && !has_state_of_its_own(*place_, workspace_, diags)) return false;
     if (const auto access = access_of_run(*place_, workspace_, c, writes_state(), settings_.lock, diags))
       backend = driver::open_state(*place_, workspace_, settings_, *access, diags);
     // The lock would create a local workspace. Remote ones are listed only if the read finds no state.
@@ -409,6 +415,8 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     result.plan->backend_is_complete = place_ && place_->is_complete;
     if (place_ && options.is<runtime::ChangesPlan>() && count_changes(*result.plan).destroy > 0)
       warn_of_unused_hosted_variables(*place_, workspace_, *compilation_, diags);
+    if (place_ && settings_.state_path.empty() && destroys_without_allowance(*result.plan, options))
+      warn_of_shared_state(*place_, workspace_, options.is_strict, diags);
     if (options.survey == nullptr) warn_of_unconfirmed(unconfirmed_, *result.plan, *state_, diags);
   }
   if (result.plan && result.ok && options.is<runtime::ImportPlan>()) result.ok = is_safe(*result.plan);

@@ -18,6 +18,7 @@
 #include "tools/driver/state/hosted_workspaces.h"
 #include "tools/driver/state/missing_workspace.h"
 #include "tools/driver/state/remote_backend.h"
+#include "tools/driver/state/shared_state.h"
 
 namespace pravo::driver {
 
@@ -300,6 +301,8 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
   }
   std::optional<BackendTarget> target = block ? remote_target(c, *block, record, options) : local_target(c, options);
   if (!target || !add_cipher(target->place, c, c.diags)) return out;
+  out.valid_arguments = has_state_of_its_own(target->place, likely_workspace(c), c.diags);
+  if (!out.valid_arguments) return out;
   if (record && !options.reconfigure && target->is_recorded_place && !target->changed.empty())
     target->is_recorded_place = !credentials_select_other_state(c, *record, target->place);
   const SourceRange header = block ? block->header : local_block_header(c);

@@ -82,6 +82,7 @@ std::optional<StatePlace> remote_place(const Compilation& compilation, const std
   }
   StatePlace place = default_place(compilation);
   place.type = type;
+  place.settings = settings;
   place.remote = std::move(backend.value);
   if (place.specification && hosted_organization(place) != nullptr) {
     diags.emit(block.header, diag::NotForSpecification, fmt::format("the `{}` backend", type),

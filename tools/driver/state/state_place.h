@@ -34,6 +34,7 @@ struct StateOptions {
 struct StatePlace {
   std::string type = "local";
   std::shared_ptr<remote::Backend> remote;  // null: the states are in `local`
+  Value settings;                           // of `remote`
   load::LocalBackend local;
   bool specification = false;
   bool is_complete = false;      // the block of a remote backend has all settings, so `init` added none

@@ -12,7 +12,6 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/plugins.h"
 #include "runtime/provider/plugin.h"
-#include "tools/driver/affected/shared_state.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/cue_packages.h"
 #include "tools/driver/install/module_install.h"
@@ -249,9 +248,6 @@ void run_init(InitOptions options, Session& session) {
   session.exit_code = kError;
   if (std::string fault = fault_of(options); !fault.empty()) return ui.usage_error(fault);
   const InterruptWatch interrupts;
-  if (options.roots.empty() && options.backend)
-    if (const std::string fault = affected::find_shared_state({}); !fault.empty())
-      return ui.error(diag::EnvironmentConflict.kind, fault);
   if (options.roots.empty()) return initialize(options, interrupts, session, ui);
   install::SharedDownloads shared;
   shared.cache = Environment().absolute_directory() + "/.terraform/packages";

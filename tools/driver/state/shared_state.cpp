@@ -1,0 +1,64 @@
+#include "tools/driver/state/shared_state.h"
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/repository.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/repository/other_writers.h"
+#include "tools/driver/repository/real_paths.h"
+#include "tools/driver/repository/root_states.h"
+
+namespace pravo::driver {
+
+namespace {
+
+using WriterEvidence = repository::OtherWriter::Evidence;
+
+// The state that the run really opens counts, since `-backend-config` may have replaced a setting of the block.
+std::optional<repository::OtherWriter> other_writer_of(const StatePlace& place, const RootEnvironment& environment,
+                                                       const std::string& workspace) {
+  const std::string directory = resolve_links(place.environment.resolve("."));
+  const repository::BackendSettings backend{
+      place.type, place.remote ? repository::Shape::of(place.settings) : repository::local_arguments(place.local),
+      directory};
+  repository::OwnState own{directory, environment.name, workspace,
+                           backend.state(repository::Shape::text(workspace), place.environment)};
+  // An endpoint that only an option names is like one in AWS_ENDPOINT_URL: the other roots get it too.
+  if (repository::backend_of(directory)->written_in(environment).usual.server.empty() && !own.name.container.empty())
+    own.name.server.clear();
+  return repository::find_other_writer(own);
+}
+
+}  // namespace
+
+bool has_state_of_its_own(const StatePlace& place, const std::string& workspace, Diagnostics& diags) {
+  const std::optional<RootEnvironment> selected = selected_environment(place.environment);
+  if (!selected) return true;
+  const std::optional<repository::OtherWriter> other = other_writer_of(place, *selected, workspace);
+  if (!other || other->evidence != WriterEvidence::Declared) return true;
+  diags
+      .emit({}, diag::EnvironmentConflict,
+            printable(repository::shared_state_text(with_environment(".", selected->name), other->label)))
+      .help(
+          "give the newer root a state of its own, and run `pravoc init -reconfigure` there. If the other directory is "
+          "never run, add it to `exclude` in `pravoc.hcl`");
+  return false;
+}
+
+void warn_of_shared_state(const StatePlace& place, const std::string& workspace, bool is_strict, Diagnostics& diags) {
+  const std::optional<repository::OtherWriter> other =
+      other_writer_of(place, selected_environment(place.environment).value_or(RootEnvironment()), workspace);
+  if (!other) return;
+  std::string condition;
+  if (other->evidence == WriterEvidence::UnknownServer)
+    condition = " if it uses the same server";
+  else if (other->evidence != WriterEvidence::Declared && workspace != "default")
+    condition = fmt::format(" in the workspace `{}`", workspace);
+  Diagnostics found;
+  found.emit({}, diag::SharedState, printable(other->label), condition);
+  if (is_strict && other->evidence >= WriterEvidence::Undeclared) found.set_severity(Severity::Error);
+  diags.append(std::move(found));
+}
+
+}  // namespace pravo::driver
