@@ -3,9 +3,11 @@
 #include <re2/re2.h>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/backend_block.h"
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "runtime/support/settings.h"
 #include "tools/driver/compile/choose_dialect.h"
 
 namespace pravo::driver {
@@ -26,7 +28,7 @@ std::unique_ptr<ScannedBackend> scan_backend(const std::string& directory) {
     load::use_tofu_files(files);
   for (const auto* names : {&files.primary, &files.overrides}) {
     for (const std::string& name : *names) {
-      const std::string path = directory + ('/' + name);
+      const std::string path = (directory + '/').append(name);
       // A pipe can be read only once.
       if (!files.all_regular && load::file_kind(path) != load::FileKind::Regular) continue;
       std::string text = load::read_regular_file(path).text;
@@ -46,6 +48,17 @@ std::unique_ptr<ScannedBackend> scan_backend(const std::string& directory) {
     }
   }
   return out;
+}
+
+std::string initial_workspace(const std::string& directory) {
+  const std::unique_ptr<ScannedBackend> scanned = scan_backend(directory);
+  const std::optional<load::Backend>& block = scanned->block;
+  if (!block || block->type != "cloud") return "default";
+  Diagnostics ignored;
+  load::BackendBlock values{block->type, block->header, {}};
+  load::add_backend_arguments(values, *block, scanned->sources, scanned->names, ignored);
+  const std::string name = remote::Settings(values.object(), {}).nested("workspaces").text("name");
+  return name.empty() ? "default" : name;
 }
 
 }  // namespace pravo::driver

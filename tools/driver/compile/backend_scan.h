@@ -20,4 +20,7 @@ struct ScannedBackend {
 // It parses only the files that may have the block, and reports no error.
 std::unique_ptr<ScannedBackend> scan_backend(const std::string& directory);
 
+// The workspace of a run that selects none: the one that a `cloud` block names, or else `default`.
+std::string initial_workspace(const std::string& directory);
+
 }  // namespace pravo::driver

@@ -22,6 +22,7 @@
 #include "ir/value/json_codec.h"
 #include "runtime/interp/standalone.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/backend_scan.h"
 #include "tools/driver/compile/remembered.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/compile/work_tree.h"
@@ -257,7 +258,7 @@ struct RootDescriber {
 }  // namespace
 
 std::string RootEnvironment::fixed_workspace(std::string_view tag) const {
-  if (tag.empty()) return workspace.empty() && !name.empty() ? "default" : workspace;
+  if (tag.empty()) return workspace.empty() && !name.empty() ? initial_workspace : workspace;
   const auto given = std::ranges::find(tags, tag, variable_name);
   return given == tags.end() ? "" : given->substr(tag.size() + 1);
 }
@@ -284,6 +285,12 @@ RootDescription describe_root(const std::string& directory, SourceManager& sourc
   RootDescriber describer{load::real_path(directory).value_or(""), sources, names};
   describer.read_files();
   if (describer.diags.has_errors()) describer.out.environments.clear();
+  std::string initial;
+  for (RootEnvironment& one : describer.out.environments) {
+    if (one.name.empty() || !one.workspace.empty()) continue;
+    if (initial.empty()) initial = initial_workspace(describer.directory);
+    one.initial_workspace = initial;
+  }
   describer.out.has_diagnostics = !describer.diags.empty();
   diags.append(std::move(describer.diags));
   return std::move(describer.out);

@@ -21,6 +21,7 @@ struct RootEnvironment {
   std::string workspace{};
   SourceRange header{};
   std::optional<std::vector<std::string>> reads{};  // patterns of the roots that a computed address may lead to
+  std::string initial_workspace = "default";        // if `workspace` is empty
 
   // Among several roots. Those without environments serve them all.
   bool is_selected_by(const std::string& option) const { return option.empty() || name.empty() || name == option; }

@@ -16,6 +16,14 @@ namespace {
 // Beside a record: the path of its root from the `pravoc.hcl` that declares it.
 constexpr std::string_view kOwnerFile = "pravoc-root";
 
+// An empty value unsets the variable.
+std::vector<std::string> entries_with(const Environment& process, std::string_view variable, const std::string& value) {
+  const std::vector<const char*> others = process.without({std::string(variable)}).entries();
+  std::vector<std::string> entries(others.begin(), others.end());
+  if (!value.empty()) entries.push_back(fmt::format("{}={}", variable, value));
+  return entries;
+}
+
 }  // namespace
 
 const RootEnvironment* find_environment(const RootDescription& root, const std::string& name) {
@@ -67,10 +75,11 @@ bool has_copied_record(const Environment& process) {
 }
 
 Environment in_root(const Environment& process, const std::string& directory, const std::string& name) {
-  const std::vector<const char*> others = process.without({std::string(kEnvironmentVariable)}).entries();
-  std::vector<std::string> entries(others.begin(), others.end());
-  if (!name.empty()) entries.push_back(fmt::format("{}={}", kEnvironmentVariable, name));
-  return {std::move(entries), process.resolve(directory)};
+  return {entries_with(process, kEnvironmentVariable, name), process.resolve(directory)};
+}
+
+Environment in_workspace(const Environment& process, const std::string& workspace) {
+  return {entries_with(process, "TF_WORKSPACE", workspace), process.resolve(".")};
 }
 
 }  // namespace pravo::driver

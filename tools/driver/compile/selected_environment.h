@@ -32,5 +32,7 @@ bool has_copied_record(const Environment& process);
 
 // The same variables for another root and environment.
 Environment in_root(const Environment& process, const std::string& directory, const std::string& name);
+// The same variables, with this TF_WORKSPACE.
+Environment in_workspace(const Environment& process, const std::string& workspace);
 
 }  // namespace pravo::driver

@@ -75,7 +75,12 @@ std::optional<StatePlace> remote_place(const Compilation& compilation, const std
                                        const load::BackendBlock& block, Diagnostics& diags) {
   const remote::BackendKind* kind = find_kind(type, block.header, diags);
   if (kind == nullptr) return std::nullopt;
-  auto backend = remote::configure_backend(*kind, settings, compilation.environment);
+  // A `cloud` block without `workspaces` takes the name from TF_WORKSPACE.
+  const Environment& process = compilation.environment;
+  const std::string declared =
+      type == "cloud" ? selected_environment(process).value_or(RootEnvironment()).workspace : "";
+  auto backend =
+      remote::configure_backend(*kind, settings, declared.empty() ? process : in_workspace(process, declared));
   if (backend.failure) {
     report_invalid_setting(block, type, *backend.failure, diags);
     return std::nullopt;
