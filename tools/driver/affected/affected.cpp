@@ -89,14 +89,19 @@ class Reach {
       const Candidate& candidate = selection.candidates.at(survey.directory);
       const Role role = roles.at(survey.directory);
       if (role == Role::Part || (survey.is_excluded && !candidate.named)) continue;
-      const bool is_chosen = !survey.environment || survey.environment->is_selected_by(environment);
+      // Until `-environment` names a match, such a root has no state.
+      const bool awaits_name = !survey.environment && !survey.patterns.empty();
+      if (awaits_name) survey.written = {.possible = {}};
+      const bool is_chosen = survey.environment ? survey.environment->is_selected_by(environment) : !awaits_name;
+      std::optional<OmittedRoot::Kind> omission = omission_of(candidate, role);
+      if (!omission && awaits_name && candidate.selected && environment.empty()) omission = OmittedRoot::Kind::Pattern;
       for (const std::string& link : candidate.links) survey.inputs.insert({Input::Kind::Read, link, ""});
       // Templates and archived code need not load.
       if (role != Role::Root || candidate.hidden) survey.failure.clear();
       roots_.push_back({.survey = std::move(survey),
                         .selected = candidate.selected && role == Role::Root && is_chosen,
                         .is_probably_part = role != Role::Root,
-                        .omission = omission_of(candidate, role)});
+                        .omission = omission});
     }
     settings_ = find_shared_settings(repository_, index_, all_surveys());
     for (Root& root : roots_) add_own_reasons(root);
@@ -117,6 +122,7 @@ class Reach {
       if (!root.environment().empty()) known.insert(root.environment());
     }
     if (environment.empty() || known.contains(environment)) return {};
+    for (const Root& root : roots_) known.insert(root.survey.patterns.begin(), root.survey.patterns.end());
     return fmt::format("no root has the environment `{}`; {}", printable(environment),
                        known.empty() ? "`pravoc discover` prints a `pravoc.hcl` that declares some"
                                      : fmt::format("there are `{}`", fmt::join(known, "`, `")));

@@ -37,7 +37,7 @@ struct AffectedRoot {
 
 // A directory that may be an affected root, and is not listed.
 struct OmittedRoot {
-  enum class Kind : uint8_t { Hidden, Library, Module, Absent, Unit, Example };
+  enum class Kind : uint8_t { Hidden, Library, Module, Absent, Unit, Example, Pattern };
   std::string directory;
   Kind kind;
 };

@@ -98,7 +98,7 @@ std::string draft_settings(const AffectedRoots& listing) {
     out += runtime::visible_line(fmt::format("# {}: {}", directory, text)) + '\n';
   };
   for (const std::string& directory : all) {
-    if (!driver::description_of(directory)->environments.empty()) continue;
+    if (const auto root = driver::description_of(directory); !root->environments.empty() || root->has_names()) continue;
     driver::CompileOptions options;
     options.directory = directory;
     options.sources = driver::CompileOptions::Sources::Optional;

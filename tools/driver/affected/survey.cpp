@@ -252,7 +252,7 @@ class Surveyor {
 
 std::vector<Survey> survey_directory(const std::string& directory, const Repository& repository,
                                      const std::string& option) {
-  const std::shared_ptr<const driver::RootDescription> root = driver::description_of(directory);
+  const std::shared_ptr<const driver::RootDescription> root = driver::description_of(directory, option);
   const auto states = root->choices_for(option).empty() ? nullptr : repository::states_of(directory, option);
   const auto files = std::make_shared<std::set<std::string>>();
   std::vector<Survey> out;
@@ -271,11 +271,12 @@ std::vector<Survey> survey_directory(const std::string& directory, const Reposit
   if (out.empty()) out.push_back(Surveyor(directory, repository, std::nullopt, *root, nullptr).run());
   for (Survey& survey : out) {
     survey.environment_files = files;
+    survey.patterns = root->patterns;
     survey.is_excluded = root->is_excluded;
     survey.external_states = root->external_states;
   }
   driver::Compilation settings;
-  if (root->has_diagnostics) driver::describe_root(directory, settings.sources, settings.names, settings.diags);
+  if (root->has_diagnostics) driver::describe_root(directory, settings.sources, settings.names, settings.diags, option);
   const auto error = std::ranges::find(settings.diags.all(), Severity::Error, &Diagnostic::severity);
   if (error != settings.diags.all().end())
     out.front().settings_error = fmt::format("{}: {}", place_in(repository, directory, settings.sources, error->range),

@@ -20,7 +20,8 @@ struct Survey {
   std::optional<driver::RootEnvironment> environment;  // if one is declared
   // The files that any of its environments names. They reach only those that do.
   std::shared_ptr<const std::set<std::string>> environment_files;
-  std::string settings_error;  // in the `pravoc.hcl` that describes it
+  std::string settings_error;         // in the `pravoc.hcl` that describes it
+  std::vector<std::string> patterns;  // of its environments
   std::vector<std::string> external_states;
   bool is_excluded = false;
   std::string_view kind = "terraform";

@@ -187,15 +187,16 @@ std::vector<GuessedValues> guess_values(Compilation& compilation, const RootOpti
   return ValueGuesser(compilation, options).run();
 }
 
-void note_undeclared_files(Compilation& c, const std::vector<RootEnvironment>& declared) {
+void note_undeclared_files(Compilation& c, const RootDescription& declared) {
   const load::Module& root = c.terraform().root();
   std::set<std::string> files;
   for (const RootEnvironment& found : repository::discover_environments(c).environments)
     for (const std::string& path : found.var_files)
       if (!path.starts_with("..")) files.insert(path);
-  for (const RootEnvironment& one : declared)
-    for (const std::string& path : one.var_files)
-      files.erase(relative_path(root.canonical, load::join_path(root.canonical, path)));
+  for (const auto* list : {&declared.environments, &declared.samples})
+    for (const RootEnvironment& one : *list)
+      for (const std::string& path : one.var_files)
+        files.erase(relative_path(root.canonical, load::join_path(root.canonical, path)));
   if (!files.empty() && !root.variables.empty())
     c.diags.emit(root.variables.front().header, diag::ValuesNotEvaluated, choices({}, {files.begin(), files.end()}))
         .help("no environment of `pravoc.hcl` has these files");

@@ -22,6 +22,6 @@ struct GuessedValues {
 std::vector<GuessedValues> guess_values(Compilation& compilation, const RootOptions& options);
 
 // For the variable files in a root that look like those of a further environment.
-void note_undeclared_files(Compilation& compilation, const std::vector<RootEnvironment>& declared);
+void note_undeclared_files(Compilation& compilation, const RootDescription& declared);
 
 }  // namespace pravo::driver

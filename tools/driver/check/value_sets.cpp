@@ -38,7 +38,7 @@ RootDescription checked_description(Compilation& c, const RootOptions& options) 
   const std::string directory = c.environment.resolve(options.directory);
   const auto& [root, diags] = described_root(c, options.directory);
   for (const Diagnostic& d : diags.all()) c.diags.add(d);
-  if (root.environments.empty()) return root;
+  if (root.environments.empty() && root.samples.empty()) return root;
   const repository::RootStates states(repository::backend_of(c, load::real_path(directory).value_or("/")), root, "");
   for (const RootEnvironment& one : root.environments) {
     for (const std::string& path : one.backend_files)
@@ -47,7 +47,9 @@ RootDescription checked_description(Compilation& c, const RootOptions& options) 
                      "no such file or directory");
     if (!c.diags.has_errors()) check_declaration(c, root, states, one);
   }
-  if (!root.environments.empty() && c.is_terraform()) note_undeclared_files(c, root.environments);
+  for (const RootEnvironment& one : root.samples)
+    if (!c.diags.has_errors()) check_declaration(c, root, states, one);
+  if (!root.environments.empty() && c.is_terraform()) note_undeclared_files(c, root);
   return root;
 }
 

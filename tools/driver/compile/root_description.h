@@ -22,6 +22,7 @@ struct RootEnvironment {
   SourceRange header{};
   std::optional<std::vector<std::string>> reads{};  // patterns of the roots that a computed address may lead to
   std::string initial_workspace = "default";        // if `workspace` is empty
+  std::string pattern{};                            // that the name matches, unless it is listed
 
   // Among several roots. Those without environments serve them all.
   bool is_selected_by(const std::string& option) const { return option.empty() || name.empty() || name == option; }
@@ -37,6 +38,9 @@ struct RootDescription {
   FileId file;      // with the `roots` block that matches; invalid if none does
   std::string top;  // its directory
   std::vector<RootEnvironment> environments;
+  // Such as `pr-*`. A name that matches is among `environments`, as the last, only if it is asked for.
+  std::vector<std::string> patterns;
+  std::vector<RootEnvironment> samples;  // `pr-1` and `pr-2`, if they can be evaluated; no run uses them
   // Those of its `check` block, if no `roots` block has any. A run uses one only if it is asked to.
   std::vector<RootEnvironment> optional_environments;
   std::vector<std::string> external_states;
@@ -48,16 +52,19 @@ struct RootDescription {
   // A range of this description as one of `target`, to which its file is added.
   SourceRange range_in(SourceManager& target, SourceRange range) const;
 
+  // Whether a run must select an environment.
+  bool has_names() const { return !patterns.empty() || (!environments.empty() && !environments.front().name.empty()); }
   // Those among which `-environment=NAME` chooses. The name is empty without that option.
   const std::vector<RootEnvironment>& choices_for(const std::string& name) const {
-    return name.empty() || !environments.empty() ? environments : optional_environments;
+    return name.empty() || !environments.empty() || !patterns.empty() ? environments : optional_environments;
   }
 };
 
-// The files become sources, named relative to the root.
-RootDescription describe_root(const std::string& directory, SourceManager& sources, Names& names, Diagnostics& diags);
+// The files become sources, named relative to the root. `option` is the value of `-environment`.
+RootDescription describe_root(const std::string& directory, SourceManager& sources, Names& names, Diagnostics& diags,
+                              const std::string& option = {});
 // The same with sources of its own, evaluated once for each command.
-std::shared_ptr<const RootDescription> description_of(const std::string& directory);
+std::shared_ptr<const RootDescription> description_of(const std::string& directory, const std::string& option = {});
 // Only RootDescription::file, for which no expression is evaluated.
 FileId describing_file(const std::string& directory, SourceManager& sources, Names& names);
 

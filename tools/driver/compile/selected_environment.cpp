@@ -33,8 +33,9 @@ const RootEnvironment* find_environment(const RootDescription& root, const std::
 }
 
 std::optional<RootEnvironment> selected_environment(const Environment& process) {
-  const auto root = description_of(process.resolve("."));
-  const RootEnvironment* found = find_environment(*root, process.get(kEnvironmentVariable));
+  const std::string name = process.get(kEnvironmentVariable);
+  const auto root = description_of(process.resolve("."), name);
+  const RootEnvironment* found = find_environment(*root, name);
   return found == nullptr ? std::nullopt : std::optional(*found);
 }
 
@@ -58,7 +59,7 @@ void make_record_directory(const Environment& process) {
   const std::filesystem::path directory = record_directory(process);
   std::error_code ignored;
   std::filesystem::create_directories(directory, ignored);
-  if (const auto root = description_of(process.resolve(".")); !root->environments.empty())
+  if (const auto root = description_of(process.resolve(".")); !root->environments.empty() || root->has_names())
     std::ofstream(directory / kOwnerFile)
         << std::filesystem::relative(process.resolve("."), root->top, ignored).string();
   if (directory == data_directory(process)) return;

@@ -45,8 +45,9 @@ class WriterSearch {
   explicit WriterSearch(const OwnState& own) : own_(own) {}
 
   void visit(const PossibleRoot& root) {
-    const std::vector<driver::RootEnvironment>& all = root.description->choices_for(own_.environment);
-    if (all.empty() || all.front().name.empty()) return visit_unnamed(root);
+    if (!root.description->has_names()) return visit_unnamed(root);
+    const auto description = driver::description_of(root.directory, own_.environment);
+    const std::vector<driver::RootEnvironment>& all = description->choices_for(own_.environment);
     const std::shared_ptr<const RootStates> states = states_of(root.directory, own_.environment);
     for (const size_t i : states->writers.namesakes_of(own_.name))
       judge(states->writers[i], Found::Declared, root.directory, all[i].name);

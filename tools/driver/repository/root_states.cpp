@@ -113,18 +113,20 @@ RootStates::RootStates(RootBackend own, const driver::RootDescription& root, con
     const driver::RootEnvironment& first = *seen.try_emplace({state, workspace}, &one).first->second;
     if (first.name == one.name) return;
     twins.emplace(one.name, first.name);
-    twins.emplace(first.name, one.name);
+    // A faulty pattern does not stop the listed environments.
+    if (one.pattern.empty() || !first.pattern.empty()) twins.emplace(first.name, one.name);
   };
   for (const driver::RootEnvironment& one : root.choices_for(option)) {
     StateAddress written = backend.written_in(one);
     find_twin(one, written.usual);
     writers.add(std::move(written));
   }
+  for (const driver::RootEnvironment& one : root.samples) find_twin(one, backend.written_in(one).usual);
 }
 
 std::shared_ptr<const RootStates> states_of(const std::string& directory, const std::string& option) {
   static driver::Remembered<RootStates> states;
-  const std::shared_ptr<const driver::RootDescription> root = driver::description_of(directory);
+  const std::shared_ptr<const driver::RootDescription> root = driver::description_of(directory, option);
   // Most options leave the environments as they are, and share an answer.
   const std::vector<driver::RootEnvironment>& all = root->choices_for(option);
   return states.get(fmt::format("{}/{}", all.empty() ? "" : all.back().name, directory),

@@ -23,10 +23,11 @@ std::string environment_title(const RootEnvironment& environment) {
   return environment.name.empty() ? "`pravoc.hcl`" : fmt::format("environment `{}`", environment.name);
 }
 
-void report_no_selection(const std::vector<RootEnvironment>& all, const std::string& name, Diagnostics& diags) {
+void report_no_selection(const RootDescription& root, const std::string& name, Diagnostics& diags) {
   std::vector<std::string> known;
-  for (const RootEnvironment& one : all)
+  for (const RootEnvironment& one : root.choices_for(name))
     if (!one.name.empty()) known.push_back(one.name);
+  known.insert(known.end(), root.patterns.begin(), root.patterns.end());
   diags
       .emit({}, diag::EnvironmentNotSelected,
             name.empty() ? "no environment of this root is selected"
@@ -143,15 +144,15 @@ class EnvironmentGuard {
 bool check_environment(Compilation& c, const std::vector<frontend::VarArgument>& variables, Diagnostics& diags) {
   const size_t errors = diags.error_count();
   const std::string directory = load::real_path(c.environment.resolve(".")).value_or("");
-  const std::shared_ptr<const RootDescription> root = description_of(directory);
-  if (root->has_diagnostics) describe_root(directory, c.sources, c.names, diags);
-  if (diags.error_count() > errors) return false;
   const std::string name = c.environment.get(kEnvironmentVariable);
+  const std::shared_ptr<const RootDescription> root = description_of(directory, name);
+  if (root->has_diagnostics) describe_root(directory, c.sources, c.names, diags, name);
+  if (diags.error_count() > errors) return false;
   const std::vector<RootEnvironment>& all = root->choices_for(name);
-  if (name.empty() && all.empty()) return true;
+  if (name.empty() && all.empty() && !root->has_names()) return true;
   const RootEnvironment* selected = find_environment(*root, name);
   if (selected == nullptr) {
-    report_no_selection(all, name, diags);
+    report_no_selection(*root, name, diags);
     return false;
   }
   const std::shared_ptr<const repository::RootStates> states = repository::states_of(directory, name);

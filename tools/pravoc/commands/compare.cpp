@@ -85,9 +85,9 @@ std::vector<std::pair<std::string, std::string>> compared_environments(const std
   const std::string name = Environment().get(driver::kEnvironmentVariable);
   std::vector<std::pair<std::string, std::string>> out;
   for (const std::string& directory : roots) {
-    const driver::RootDescription root = *driver::description_of(directory);
+    const driver::RootDescription root = *driver::description_of(directory, name);
     if (root.is_excluded && !arguments.empty() && std::ranges::count(arguments, directory) == 0) continue;
-    if (root.choices_for(name).empty()) out.emplace_back(directory, "");
+    if (root.choices_for(name).empty() && (name.empty() || !root.has_names())) out.emplace_back(directory, "");
     for (const driver::RootEnvironment& one : root.choices_for(name))
       if (one.is_selected_by(name)) out.emplace_back(directory, one.name);
   }

@@ -32,6 +32,8 @@ constexpr OmissionText kOmissionTexts[] = {
     {affected::OmittedRoot::Kind::Unit, "unit", "a Terragrunt unit, which only Terragrunt can run"},
     {affected::OmittedRoot::Kind::Example, "example",
      "in `check.exclude`, and without a state; name a root as an argument to list it"},
+    {affected::OmittedRoot::Kind::Pattern, "pattern",
+     "its environments are only patterns; name one with `-environment`"},
 };
 
 std::string line_of_root(const affected::AffectedRoot& root) {
