@@ -40,6 +40,24 @@ FileId add_source_once(SourceManager& sources, std::string_view name, std::strin
   return sources.add(std::string(name), std::string(text));
 }
 
+std::optional<RootEnvironment> find_common_backend(const RootDescription& root) {
+  std::optional<RootEnvironment> out;
+  bool has_workspaces = false;
+  for (const auto* list : {&root.environments, &root.samples}) {
+    for (const RootEnvironment& one : *list) {
+      if (!out)
+        out = {.name = "",
+               .backend_files = one.backend_files,
+               .backend_values = one.backend_values,
+               .header = one.header,
+               .is_only_backend = true};
+      if (one.backend_files != out->backend_files || one.backend_values != out->backend_values) return std::nullopt;
+      has_workspaces |= !one.workspace.empty();
+    }
+  }
+  return has_workspaces ? out : std::nullopt;
+}
+
 struct RootDescriber {
   void read_files() {
     for (std::filesystem::path top = directory; top.has_relative_path() && !is_shared_directory(top);
@@ -160,6 +178,7 @@ RootDescription describe_root(const std::string& directory, SourceManager& sourc
     if (initial.empty()) initial = initial_workspace(describer.directory);
     one.initial_workspace = initial;
   }
+  describer.out.common_backend = find_common_backend(describer.out);
   describer.out.has_diagnostics = !describer.diags.empty();
   diags.append(std::move(describer.diags));
   return std::move(describer.out);

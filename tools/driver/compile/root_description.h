@@ -23,6 +23,7 @@ struct RootEnvironment {
   std::optional<std::vector<std::string>> reads{};  // patterns of the roots that a computed address may lead to
   std::string initial_workspace = "default";        // if `workspace` is empty
   std::string pattern{};                            // that the name matches, unless it is listed
+  bool is_only_backend = false;                     // it is RootDescription::common_backend
 
   // Among several roots. Those without environments serve them all.
   bool is_selected_by(const std::string& option) const { return option.empty() || name.empty() || name == option; }
@@ -41,6 +42,8 @@ struct RootDescription {
   // Such as `pr-*`. A name that matches is among `environments`, as the last, only if it is asked for.
   std::vector<std::string> patterns;
   std::vector<RootEnvironment> samples;  // `pr-1` and `pr-2`, if they can be evaluated; no run uses them
+  // If the environments are workspaces of one backend: its settings, which `init` can use before one is selected.
+  std::optional<RootEnvironment> common_backend;
   // Those of its `check` block, if no `roots` block has any. A run uses one only if it is asked to.
   std::vector<RootEnvironment> optional_environments;
   std::vector<std::string> external_states;

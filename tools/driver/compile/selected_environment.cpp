@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include <fmt/format.h>
 
 #include "tools/driver/compile/language.h"
+#include "tools/driver/compile/remembered.h"
 #include "tools/driver/compile/workspaces.h"
 
 namespace pravo::driver {
@@ -15,6 +17,10 @@ namespace {
 
 // Beside a record: the path of its root from the `pravoc.hcl` that declares it.
 constexpr std::string_view kOwnerFile = "pravoc-root";
+
+std::string own_record_directory(const Environment& process) {
+  return fmt::format("{}/environments/{}", data_directory(process), selected_name(process));
+}
 
 // An empty value unsets the variable.
 std::vector<std::string> entries_with(const Environment& process, std::string_view variable, const std::string& value) {
@@ -26,14 +32,49 @@ std::vector<std::string> entries_with(const Environment& process, std::string_vi
 
 }  // namespace
 
+std::string environment_of_workspace(const std::string& directory, const std::string& workspace) {
+  std::set<std::string> owners;
+  bool is_declared = false;
+  const auto add_owners = [&](const RootDescription& root) {
+    for (const RootEnvironment& one : root.environments) {
+      if (one.fixed_workspace() != workspace) continue;
+      owners.insert(one.name);
+      is_declared = !one.workspace.empty();
+    }
+  };
+  const std::shared_ptr<const RootDescription> root = description_of(directory);
+  add_owners(*root);
+  // A sample shows where the name stands in the workspace, and evaluating that name confirms it.
+  for (const RootEnvironment& sample : root->samples) {
+    const size_t start = sample.workspace.find(sample.name);
+    if (start == std::string::npos && sample.fixed_workspace() == workspace) return {};
+    if (const size_t around = sample.workspace.size() - sample.name.size();
+        start != std::string::npos && workspace.size() > around)
+      add_owners(*description_of(directory, workspace.substr(start, workspace.size() - around)));
+  }
+  return owners.size() == 1 && is_declared ? *owners.begin() : "";
+}
+
+std::string selected_name(const Environment& process) {
+  if (has_environment_option(process)) return process.get(kEnvironmentVariable);
+  // A `workspace select` in another terminal must not give a run the values of one environment and the state of
+  // another.
+  static Remembered<std::string> names;
+  const std::string directory = process.absolute_directory();
+  return *names.get(process.get("TF_WORKSPACE") + directory, [&] {
+    return description_of(directory)->has_names() ? environment_of_workspace(directory, chosen_workspace(process)) : "";
+  });
+}
+
 const RootEnvironment* find_environment(const RootDescription& root, const std::string& name) {
+  if (name.empty() && root.common_backend) return &*root.common_backend;
   const std::vector<RootEnvironment>& all = root.choices_for(name);
   const auto found = std::ranges::find(all, name, &RootEnvironment::name);
   return found == all.end() ? nullptr : &*found;
 }
 
 std::optional<RootEnvironment> selected_environment(const Environment& process) {
-  const std::string name = process.get(kEnvironmentVariable);
+  const std::string name = selected_name(process);
   const auto root = description_of(process.resolve("."), name);
   const RootEnvironment* found = find_environment(*root, name);
   return found == nullptr ? std::nullopt : std::optional(*found);
@@ -51,8 +92,26 @@ void add_environment_inputs(const Environment& process, std::vector<frontend::Va
 
 std::string record_directory(const Environment& process) {
   const std::optional<RootEnvironment> selected = selected_environment(process);
-  if (!selected || selected->name.empty()) return data_directory(process);
-  return fmt::format("{}/environments/{}", data_directory(process), selected->name);
+  std::string shared = data_directory(process);
+  if (!selected || selected->name.empty()) return shared;
+  std::string own = own_record_directory(process);
+  std::error_code ignored;
+  if (!description_of(process.resolve("."), selected->name)->common_backend || std::filesystem::exists(own, ignored))
+    return own;
+  // A record from before the declaration may have the options of another environment.
+  return !has_environment_option(process) ||
+                 std::filesystem::exists(std::filesystem::path(shared) / kOwnerFile, ignored)
+             ? shared
+             : own;
+}
+
+void separate_record(const Environment& process, std::string_view file) {
+  const std::filesystem::path shared = record_directory(process);
+  const std::filesystem::path own = own_record_directory(process);
+  if (!has_environment_option(process) || shared == own) return;
+  std::error_code ignored;  // the write of the record reports a failure
+  std::filesystem::create_directories(own, ignored);
+  std::filesystem::copy_file(shared / file, own / file, ignored);
 }
 
 void make_record_directory(const Environment& process) {

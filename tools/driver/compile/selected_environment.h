@@ -1,4 +1,4 @@
-// The environment that `-environment` selects for the root in the working directory.
+// The environment that `-environment` or a workspace selects for the root in the working directory.
 #pragma once
 
 #include <optional>
@@ -12,7 +12,14 @@ namespace pravo::driver {
 // `-environment` sets it, so that it reaches all that reads TF_WORKSPACE.
 inline constexpr std::string_view kEnvironmentVariable = "PRAVO_ENVIRONMENT";
 
-// Null if there is none. Even an only environment is no default: the others may have been removed.
+inline bool has_environment_option(const Environment& process) { return !process.get(kEnvironmentVariable).empty(); }
+// The name in `-environment`, or else that of the environment of the chosen workspace. It may be empty.
+std::string selected_name(const Environment& process);
+// Empty unless exactly one environment of the root has this workspace, and declares it.
+std::string environment_of_workspace(const std::string& directory, const std::string& workspace);
+
+// Null if there is none. Even an only environment is no default: the others may have been removed. Without a
+// name, this may be RootDescription::common_backend.
 const RootEnvironment* find_environment(const RootDescription& root, const std::string& name);
 // Also nothing if the choice is invalid, which check_environment() reports before any state is opened.
 std::optional<RootEnvironment> selected_environment(const Environment& process);
@@ -21,8 +28,11 @@ std::optional<RootEnvironment> selected_environment(const Environment& process);
 void add_environment_inputs(const Environment& process, std::vector<frontend::VarArgument>& variables,
                             std::vector<std::string>& tags);
 
-// Where `init` records the backend. An environment has a directory of its own, so no record serves two.
+// Where `init` records the backend. An environment has a directory of its own, so no record serves two. Only the
+// workspaces of one backend share the record of an `init` without `-environment`, as they do in Terraform.
 std::string record_directory(const Environment& process);
+// For `init -environment`, whose options must not reach the other environments: copies a shared record of this name.
+void separate_record(const Environment& process, std::string_view file);
 // With links that make it a TF_DATA_DIR for Terraform, and the path of its root. The write of the record reports a
 // failure.
 void make_record_directory(const Environment& process);

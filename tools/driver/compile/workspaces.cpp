@@ -40,12 +40,16 @@ bool workspace_is_overridden(const Environment& environment) { return !environme
 std::string current_workspace(const Environment& environment) {
   if (const auto selected = selected_environment(environment); selected && !selected->fixed_workspace().empty())
     return selected->fixed_workspace();
+  const std::string name = chosen_workspace(environment);
+  return name.empty() ? "default" : name;
+}
+
+std::string chosen_workspace(const Environment& environment) {
   if (std::string name = environment.get("TF_WORKSPACE"); !name.empty()) return name;
   runtime::FileError ignored;
   std::optional<std::string> text = runtime::read_file(data_directory(environment) + "/environment", ignored);
   const std::string_view contents = text ? without_byte_order_mark(*text) : "";
-  const std::string name(llvm::StringRef(contents).ltrim().split('\n').first.rtrim());
-  return name.empty() ? "default" : name;
+  return llvm::StringRef(contents).ltrim().split('\n').first.rtrim().str();
 }
 
 std::optional<std::string> selected_workspace(std::string_view tag, const std::vector<std::string>& tags,
@@ -74,7 +78,8 @@ std::optional<std::string> selected_workspace(std::string_view tag, const std::v
 }
 
 bool choose_workspace(std::string_view name, const Environment& environment, Diagnostics& diags) {
-  if (const auto selected = selected_environment(environment); selected && !selected->fixed_workspace().empty()) {
+  if (const auto selected = selected_environment(environment);
+      selected && !selected->fixed_workspace().empty() && has_environment_option(environment)) {
     if (name == selected->fixed_workspace()) return true;
     diags
         .emit({}, diag::EnvironmentConflict,

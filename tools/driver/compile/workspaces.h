@@ -18,6 +18,8 @@ std::string data_directory(const Environment& environment);
 // The name of the current workspace: that of `-environment`, else TF_WORKSPACE, else `.terraform/environment`, else
 // "default".
 std::string current_workspace(const Environment& environment);
+// The workspace that the user has chosen with TF_WORKSPACE or `workspace select`; empty if there is none.
+std::string chosen_workspace(const Environment& environment);
 // The workspace of a command: the value of `tag` among the `tags` of -t, or the current one if `tag` is empty. Nothing,
 // after an error, if the tag does not name exactly one.
 std::optional<std::string> selected_workspace(std::string_view tag, const std::vector<std::string>& tags,

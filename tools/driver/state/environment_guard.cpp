@@ -13,6 +13,7 @@
 #include "runtime/backend/kinds/kinds.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/settings_backend.h"
+#include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
@@ -23,15 +24,18 @@ std::string environment_title(const RootEnvironment& environment) {
   return environment.name.empty() ? "`pravoc.hcl`" : fmt::format("environment `{}`", environment.name);
 }
 
-void report_no_selection(const RootDescription& root, const std::string& name, Diagnostics& diags) {
+void report_no_selection(const RootDescription& root, const std::string& name, const std::string& workspace,
+                         Diagnostics& diags) {
   std::vector<std::string> known;
   for (const RootEnvironment& one : root.choices_for(name))
     if (!one.name.empty()) known.push_back(one.name);
   known.insert(known.end(), root.patterns.begin(), root.patterns.end());
-  diags
-      .emit({}, diag::EnvironmentNotSelected,
-            name.empty() ? "no environment of this root is selected"
-                         : fmt::format("this root has no environment `{}`", printable(name)))
+  std::string message = "no environment of this root is selected";
+  if (!name.empty())
+    message = fmt::format("this root has no environment `{}`", printable(name));
+  else if (!workspace.empty() && workspace != "default")
+    message = fmt::format("no single environment of this root has the workspace `{}`", printable(workspace));
+  diags.emit({}, diag::EnvironmentNotSelected, message)
       .help(known.empty()
                 ? "it has none; `pravoc check` finds a misspelt pattern in `pravoc.hcl`, and `pravoc discover` "
                   "drafts one. If it needs none, omit `-environment` and PRAVO_ENVIRONMENT"
@@ -141,18 +145,19 @@ class EnvironmentGuard {
 
 }  // namespace
 
-bool check_environment(Compilation& c, const std::vector<frontend::VarArgument>& variables, Diagnostics& diags) {
+bool check_environment(Compilation& c, const std::vector<frontend::VarArgument>& variables, Diagnostics& diags,
+                       bool needs_state) {
   const size_t errors = diags.error_count();
   const std::string directory = load::real_path(c.environment.resolve(".")).value_or("");
-  const std::string name = c.environment.get(kEnvironmentVariable);
+  const std::string name = selected_name(c.environment);
   const std::shared_ptr<const RootDescription> root = description_of(directory, name);
   if (root->has_diagnostics) describe_root(directory, c.sources, c.names, diags, name);
   if (diags.error_count() > errors) return false;
   const std::vector<RootEnvironment>& all = root->choices_for(name);
   if (name.empty() && all.empty() && !root->has_names()) return true;
   const RootEnvironment* selected = find_environment(*root, name);
-  if (selected == nullptr) {
-    report_no_selection(*root, name, diags);
+  if (selected == nullptr || (selected->is_only_backend && needs_state)) {
+    report_no_selection(*root, name, chosen_workspace(c.environment), diags);
     return false;
   }
   const std::shared_ptr<const repository::RootStates> states = repository::states_of(directory, name);
@@ -199,7 +204,7 @@ bool check_recorded_environment(Compilation& c, const load::BackendBlock& block,
 }
 
 std::string advice_to_initialize(const Compilation& c) {
-  const std::string name = c.environment.get(kEnvironmentVariable);
+  const std::string name = selected_name(c.environment);
   return fmt::format("run `pravoc init{}{}`", name.empty() ? "" : " -environment=", name);
 }
 

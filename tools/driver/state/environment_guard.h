@@ -12,9 +12,9 @@
 namespace pravo::driver {
 
 // False, after an error, unless the root needs no environment, or one is selected that has a state of its own and that
-// no option contradicts.
+// no option contradicts. Without `needs_state`, the backend that all environments have in common is enough.
 bool check_environment(Compilation& compilation, const std::vector<frontend::VarArgument>& variables,
-                       Diagnostics& diags);
+                       Diagnostics& diags, bool needs_state = true);
 
 // Those of the selected environment.
 std::vector<std::string> environment_backend_arguments(const Compilation& compilation);

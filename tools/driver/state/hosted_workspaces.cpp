@@ -9,6 +9,7 @@
 #include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 
 namespace pravo::driver {
@@ -105,6 +106,8 @@ bool select_hosted_workspace(const StatePlace& place, Diagnostics& diags) {
            (is_selected || choose_workspace(names->front(), environment, diags));
   }
   if (is_selected) return true;
+  // Only the user selects an environment.
+  if (selected_environment(environment).value_or(RootEnvironment()).is_only_backend) return false;
   if (names->size() == 1 && current == "default" && !workspace_is_overridden(environment))
     return choose_workspace(names->front(), environment, diags);
   diags

@@ -329,11 +329,12 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
 
 InitializedBackend initialize_backend(Compilation& c, BackendInitOptions options) {
   options.repeated = {!options.arguments.empty(), c.environment.get(kEnvironmentVariable)};
-  if (check_environment(c, c.variable_arguments, c.diags))
+  if (check_environment(c, c.variable_arguments, c.diags, /*needs_state=*/false))
     options.arguments = backend_arguments_of_init(c, options.arguments);
   if (c.diags.has_errors()) return {.state = {}, .copied = {}, .valid_arguments = false, .configured = {}};
   if (std::error_code ignored; has_copied_record(c.environment))
     std::filesystem::remove(backend_record_path(c), ignored);
+  separate_record(c.environment, c.traits().backend_record);
   options.reads_workspace = reads_workspace(c);
   const auto recorded = [&] {
     runtime::FileError ignored;  // settle_backend() reports it

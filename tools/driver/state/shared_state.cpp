@@ -34,7 +34,7 @@ std::optional<repository::OtherWriter> other_writer_of(const StatePlace& place, 
 
 bool has_state_of_its_own(const StatePlace& place, const std::string& workspace, Diagnostics& diags) {
   const std::optional<RootEnvironment> selected = selected_environment(place.environment);
-  if (!selected) return true;
+  if (!selected || selected->is_only_backend) return true;
   const std::optional<repository::OtherWriter> other = other_writer_of(place, *selected, workspace);
   if (!other || other->evidence != WriterEvidence::Declared) return true;
   diags

@@ -148,9 +148,10 @@ StatePlace default_place(const Compilation& compilation) {
   return place;
 }
 
-std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags, bool is_complete) {
+std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags, bool is_complete,
+                                       bool needs_state) {
   const size_t errors = diags.error_count();
-  if (!check_environment(compilation, compilation.variable_arguments, diags)) return std::nullopt;
+  if (!check_environment(compilation, compilation.variable_arguments, diags, needs_state)) return std::nullopt;
   std::optional<load::BackendBlock> block = find_remote_block(compilation, diags);
   if (diags.error_count() > errors) return std::nullopt;
   const std::optional<RemoteRecord> record = read_remote_record(compilation);

@@ -64,8 +64,9 @@ std::unique_ptr<Compilation> load_for_state(const Environment& environment, Diag
 StatePlace default_place(const Compilation& compilation);
 // The backend of a configuration, without a cipher. It makes no request. Nothing, after a diagnostic, when it is
 // invalid or not initialized, or the states have been somewhere else so far. A block that `is_complete` needs no
-// `init`.
-std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags, bool is_complete = false);
+// `init`. `needs_state` is that of check_environment().
+std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags, bool is_complete = false,
+                                       bool needs_state = true);
 // Sets the cipher. False after a diagnostic.
 bool add_cipher(StatePlace& place, Compilation& compilation, Diagnostics& diags);
 

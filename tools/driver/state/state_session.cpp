@@ -78,7 +78,8 @@ std::optional<StatePlace> find_place(const StateHost& host, const std::string& s
   if (state_path.empty()) {
     const bool certain = use != PlaceUse::Read;
     Diagnostics faults = root_faults(*compilation);
-    if (!certain || !faults.has_errors()) place = find_backend(*compilation, diags);
+    if (!certain || !faults.has_errors())
+      place = find_backend(*compilation, diags, /*is_complete=*/false, use != PlaceUse::List);
     if (faults.has_errors() && (certain || (place && !place->remote && may_hide_backend(*compilation, faults)))) {
       diags = std::move(faults);
       place.reset();

@@ -31,6 +31,7 @@ struct StateHost : Host {
 enum class PlaceUse : uint8_t {
   Read,    // none, unless they may hide a remote backend
   Manage,  // workspaces and locks: syntax errors, since a misread backend would send a change to another state
+  List,    // the same, for a command that needs no environment of the root, only its backend
   Edit,    // also a `required_version` that excludes this program
 };
 

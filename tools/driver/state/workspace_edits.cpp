@@ -8,6 +8,7 @@
 #include "runtime/state/edit.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 
 namespace pravo::driver {
@@ -74,16 +75,34 @@ std::string managed_objects(const runtime::State& state) {
   return out;
 }
 
-}  // namespace
-
-std::optional<Workspaces> find_workspaces(const StateHost& host, bool keys) {
-  std::optional<StatePlace> place = find_place(host, "", PlaceUse::Manage, keys);
+std::optional<Workspaces> list_at_place(const StateHost& host, PlaceUse use, bool keys) {
+  std::optional<StatePlace> place = find_place(host, "", use, keys);
   if (!place) return std::nullopt;
   Diagnostics diags;
   std::optional<std::vector<std::string>> names = list_workspaces(*place, diags);
   host.report(diags);
   if (!names) return std::nullopt;
   return Workspaces{std::move(*place), std::move(*names)};
+}
+
+bool selects_environment(const StateHost& host, const std::string& workspace) {
+  return !has_environment_option(host.environment) &&
+         !environment_of_workspace(host.environment.resolve("."), workspace).empty();
+}
+
+// For a command that names a workspace: those in the backend of its environment. Selecting `default` leaves an
+// environment, so that one needs none.
+std::optional<Workspaces> find_workspaces_beside(const std::string& name, StateHost host, PlaceUse use, bool keys) {
+  if (name == "default" && !selects_environment(host, name)) return find_workspaces(host, keys);
+  if (!has_environment_option(host.environment) && description_of(host.environment.resolve("."))->has_names())
+    host.environment = in_workspace(host.environment, name);
+  return list_at_place(host, use, keys);
+}
+
+}  // namespace
+
+std::optional<Workspaces> find_workspaces(const StateHost& host, bool keys) {
+  return list_at_place(host, PlaceUse::List, keys);
 }
 
 std::optional<std::string> find_valid_workspace(const StateHost& host) {
@@ -104,7 +123,7 @@ bool add_workspace(const StateHost& host, const WorkspaceRequest& options) {
   else if (workspace_is_overridden(host.environment) && current_workspace(host.environment) != options.name)
     diags.emit({}, diag::WorkspaceOverridden, printable(current_workspace(host.environment)));
   if (!host.report(diags)) return false;
-  const std::optional<Workspaces> found = find_workspaces(host, /*keys=*/true);
+  const std::optional<Workspaces> found = find_workspaces_beside(options.name, host, PlaceUse::Manage, /*keys=*/true);
   if (!found) return false;
   std::optional<runtime::State> contents;
   if (!options.state_path.empty())
@@ -122,17 +141,21 @@ bool add_workspace(const StateHost& host, const WorkspaceRequest& options) {
 
 std::optional<WorkspaceSwitch> switch_workspace(const StateHost& host, const WorkspaceRequest& options) {
   if (!allows_choice(host)) return std::nullopt;
-  const std::optional<Workspaces> found = find_workspaces(host, /*keys=*/options.create);
+  const std::optional<Workspaces> found =
+      find_workspaces_beside(options.name, host, PlaceUse::Manage, /*keys=*/options.create);
   if (!found) return std::nullopt;
   Diagnostics diags;
   const std::vector<std::string>& names = found->names;
+  // Even `default` selects its environment only once it is chosen.
+  const std::string current =
+      (selects_environment(host, options.name) ? chosen_workspace : current_workspace)(host.environment);
   bool created = false;
   if (workspace_is_overridden(host.environment)) {
     diags.emit({}, diag::WorkspaceOverridden, printable(current_workspace(host.environment)));
   } else if (!is_workspace_name(options.name)) {
     diags.emit({}, diag::InvalidWorkspaceName, printable(options.name))
         .help("a name may contain letters, digits and `-_.~$&+=:@`");
-  } else if (options.name == current_workspace(host.environment) &&
+  } else if (options.name == current &&
              (!options.create || !found->place.remote || llvm::is_contained(names, options.name))) {
     return WorkspaceSwitch::Unchanged;
   } else if (!llvm::is_contained(names, options.name)) {
@@ -153,7 +176,7 @@ std::optional<WorkspaceSwitch> switch_workspace(const StateHost& host, const Wor
 }
 
 std::optional<std::string> delete_workspace(const StateHost& host, const WorkspaceRequest& options) {
-  const std::optional<Workspaces> found = find_workspaces(host, /*keys=*/true);
+  const std::optional<Workspaces> found = find_workspaces_beside(options.name, host, PlaceUse::List, /*keys=*/true);
   if (!found) return std::nullopt;
   const std::optional<std::string> tag = find_workspace_tag(host);
   if (!tag) return std::nullopt;
