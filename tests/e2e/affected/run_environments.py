@@ -131,6 +131,14 @@ class Runs(Repository):
             self.app(f"{command} -environment=prod", "`../db (prod)` have the same state", code=1)
         self.says("affected -all -json", '"order_proved":false')
 
+    def test_a_backend_file_below_an_equals_sign(self):
+        remote = "".join(f'{name} = "{text}"\n' for name, text in self.server.settings("s").items())
+        for kind, settings in (("local", 'path = "s"'), ("http", remote)):
+            self.estate.write({f"env={kind}/main.tf": EMPTY + backend(kind), f"env={kind}/a=b.hcl": settings,
+                               "pravoc.hcl": roots("*", 'backend_files = ["a=b.hcl"]')})
+        self.says("init ./...")
+        self.says("plan ./...", "2 with changes")
+
     def test_a_changed_local_path(self):
         self.declare("local")
         self.says("init ./...")
@@ -275,6 +283,18 @@ class Discovery(Repository):
         self.estate.write(root("app", backend("s3")) | {"db/main.tf": s3("db")} | {
             f"backends/{name}.tfbackend": f'bucket = "{name}"\n' for name in ("dev", "prod", "qa")})
         self.assertNotIn("db", self.says("discover", BOTH, "../backends/${environment}.tfbackend"))
+
+    def test_the_type_of_the_backend_is_no_part_of_a_name(self):
+        self.estate.write(root("app", backend("remote")) |
+                          {f"app/{name}.remote.tfbackend": "" for name in ("dev", "prod")})
+        self.says("discover", BOTH, "${environment}.remote.tfbackend")
+
+    def test_only_an_include_block_hides_the_defaults(self):
+        self.estate.write({"main.tf": self.PICKS.replace("{}", '{ default = "huge" }') + 'variable "include_logs" {}\n',
+                           "root.hcl": ""})
+        for text, is_known in (("# prices include tax\n", True), ('include { path = "root.hcl" }\n', False)):
+            self.estate.write("terragrunt.hcl", text + "inputs = { include_logs = true }\n")
+            self.assertEqual("[values-not-evaluated]" not in self.says("check"), is_known)
 
     def test_a_guess_gives_no_error(self):
         self.estate.write({"main.tf": self.PICKS, "bad.tfvars": "tier = hunter2\n", "secrets.tfvars": ""})

@@ -6,11 +6,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
-#include "frontend/terraform/load/literal.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/repository.h"
@@ -19,6 +17,7 @@
 #include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/discovery.h"
 #include "tools/driver/repository/module_units.h"
+#include "tools/driver/repository/unit_inputs.h"
 
 namespace pravo::driver {
 
@@ -26,41 +25,6 @@ namespace {
 
 // Each costs one evaluation of the root.
 constexpr size_t kMostGuesses = 12;
-
-struct UnitInputs {
-  std::map<std::string, Value, std::less<>> values;  // unknown unless they are constants
-  bool has_others = false;                           // possibly
-};
-
-UnitInputs read_unit_inputs(const std::string& path) {
-  SourceManager sources;
-  Diagnostics ignored;
-  const FileId file = sources.add(path, load::read_file(path).text, true);
-  const hcl::SyntaxTree tree = hcl::parse_native(sources, file, ignored);
-  const auto mentions = [&](std::string_view word) { return sources.text(file).find(word) != std::string_view::npos; };
-  // Variable files override inputs.
-  if (ignored.has_errors() || !tree.root || mentions("extra_arguments")) return {{}, true};
-  UnitInputs out{{}, mentions("include")};
-  for (uint32_t i = 0; i < tree.child_count(tree.root); ++i) {
-    const hcl::NodeId item = tree.child(tree.root, i);
-    if (tree.kind(item) != hcl::NodeKind::Attribute || sources.text(tree.range(tree.child(item, 0))) != "inputs")
-      continue;
-    hcl::NodeId object = tree.child(item, 1);
-    if (tree.kind(object) == hcl::NodeKind::Call && sources.text(tree.range(tree.child(object, 0))) == "merge") {
-      object = tree.child(object, tree.child_count(object) - 1);
-      out.has_others = true;
-    }
-    if (tree.kind(object) != hcl::NodeKind::Object) return {{}, true};
-    for (uint32_t n = 0; n < tree.child_count(object); ++n) {
-      const hcl::NodeId entry = tree.child(object, n);
-      std::string name;
-      if (!hcl::literal_text(sources, tree, tree.child(entry, 0), &name)) return {{}, true};
-      const Value value = load::evaluate_constant(sources, {&tree, tree.child(entry, 1)}, ignored).value_or(Value());
-      out.values[name] = value.is_null() || (value.is_compound() && mentions("\"deep")) ? Value::unknown() : value;
-    }
-  }
-  return out;
-}
 
 class ValueGuesser {
  public:
@@ -136,7 +100,7 @@ class ValueGuesser {
 
   // False if an input that the unit may give stays unknown.
   bool add_unit(const std::string& directory, const std::string& name) {
-    const UnitInputs unit = read_unit_inputs(directory + "/terragrunt.hcl");
+    const repository::UnitInputs unit = repository::read_unit_inputs(directory);
     std::vector<frontend::VarArgument> arguments = copied_variable_files(directory);
     bool has_constant = !arguments.empty();
     arguments.insert(arguments.end(), options_.variables.begin(), options_.variables.end());
