@@ -7,8 +7,9 @@ import socket
 import time
 import zipfile
 
+import contract_repository
 import peers
-from fixtures import GATE, BackendCase, holds_state, instances, mentions, wait_until
+from fixtures import GATE, holds_state, instances, mentions, wait_until
 from proxy import Fault
 
 RELEASE = """
@@ -47,7 +48,7 @@ def is_write(exchange):
     return holds_state(exchange.request) and not (exchange.reply or b"").startswith(b"HTTP/1.1 412")
 
 
-class Contract(BackendCase):
+class Contract(contract_repository.RepositoryContract):
     def deployed(self):
         checkout = self.checkout(RELEASE)
         checkout.apply()
