@@ -29,6 +29,6 @@ struct OtherWriter {
 };
 
 // The one with the strongest evidence.
-std::optional<OtherWriter> find_other_writer(const OwnState& own);
+std::optional<OtherWriter> find_other_writer(const OwnState& own, bool only_declared);
 
 }  // namespace pravo::repository

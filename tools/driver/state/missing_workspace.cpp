@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/file_system.h"
+#include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/remote.h"
 #include "ir/program/target.h"
@@ -38,6 +40,10 @@ bool ask_for_workspace(const Environment& environment, const std::vector<std::st
 bool check_workspace_exists(const StatePlace& place, const std::string& workspace, Diagnostics& diags,
                             const frontend::InputAsker& ask) {
   if (workspace == "default") return false;
+  // With many environments, a listing for each would take most of the time.
+  if (!place.remote &&
+      load::file_kind(join_path(resolved_backend(place).workspace_dir, workspace)) == load::FileKind::Directory)
+    return false;
   Diagnostics ignored;  // credentials for one state may not allow a listing
   const std::optional<std::vector<std::string>> names = list_workspaces(place, ignored);
   if (!names || std::ranges::count(*names, workspace) > 0) return false;

@@ -17,7 +17,7 @@ using WriterEvidence = repository::OtherWriter::Evidence;
 
 // The state that the run really opens counts, since `-backend-config` may have replaced a setting of the block.
 std::optional<repository::OtherWriter> other_writer_of(const StatePlace& place, const RootEnvironment& environment,
-                                                       const std::string& workspace) {
+                                                       const std::string& workspace, bool only_declared) {
   const std::string directory = resolve_links(place.environment.resolve("."));
   const repository::BackendSettings backend{
       place.type, place.remote ? repository::Shape::of(place.settings) : repository::local_arguments(place.local),
@@ -27,7 +27,7 @@ std::optional<repository::OtherWriter> other_writer_of(const StatePlace& place, 
   // An endpoint that only an option names is like one in AWS_ENDPOINT_URL: the other roots get it too.
   if (repository::backend_of(directory)->written_in(environment).usual.server.empty() && !own.name.container.empty())
     own.name.server.clear();
-  return repository::find_other_writer(own);
+  return repository::find_other_writer(own, only_declared);
 }
 
 }  // namespace
@@ -35,8 +35,9 @@ std::optional<repository::OtherWriter> other_writer_of(const StatePlace& place, 
 bool has_state_of_its_own(const StatePlace& place, const std::string& workspace, Diagnostics& diags) {
   const std::optional<RootEnvironment> selected = selected_environment(place.environment);
   if (!selected || selected->is_only_backend) return true;
-  const std::optional<repository::OtherWriter> other = other_writer_of(place, *selected, workspace);
-  if (!other || other->evidence != WriterEvidence::Declared) return true;
+  const std::optional<repository::OtherWriter> other =
+      other_writer_of(place, *selected, workspace, /*only_declared=*/true);
+  if (!other) return true;
   diags
       .emit({}, diag::EnvironmentConflict,
             printable(repository::shared_state_text(with_environment(".", selected->name), other->label)))
@@ -47,8 +48,8 @@ bool has_state_of_its_own(const StatePlace& place, const std::string& workspace,
 }
 
 void warn_of_shared_state(const StatePlace& place, const std::string& workspace, bool is_strict, Diagnostics& diags) {
-  const std::optional<repository::OtherWriter> other =
-      other_writer_of(place, selected_environment(place.environment).value_or(RootEnvironment()), workspace);
+  const std::optional<repository::OtherWriter> other = other_writer_of(
+      place, selected_environment(place.environment).value_or(RootEnvironment()), workspace, /*only_declared=*/false);
   if (!other) return;
   std::string condition;
   if (other->evidence == WriterEvidence::UnknownServer)
