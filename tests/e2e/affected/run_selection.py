@@ -94,6 +94,19 @@ class Workspaces(Selection):
             for command in ("init", "plan"):
                 self.app(command, NOT_SELECTED, code=1, TF_WORKSPACE=workspace)
 
+    def test_only_the_last_selection_of_the_user_counts(self):
+        self.declare(["dev", "prod"], "workspace = environment")
+        self.estate.write("app/.terraform/environment", "prod")
+        self.app("destroy", NOT_SELECTED, code=1)
+        for command in ("new", "select"):
+            self.app("workspace select prod", "now use the environment `prod`")
+            self.app("plan -out=saved", "prod in prod")
+            self.app(f"workspace {command} -environment=dev dev")
+            self.app("plan", NOT_SELECTED, code=1)
+        self.app("workspace select dev")
+        self.app("apply saved", "pass `-environment=prod`", code=1)
+        self.app("apply -environment=prod saved", "prod in prod")
+
     def test_the_default_workspace_must_be_chosen_too(self):
         self.declare(["dev", "prod"], 'workspace = environment == "prod" ? "default" : environment')
         self.app("init")

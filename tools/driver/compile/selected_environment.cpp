@@ -17,6 +17,9 @@ namespace {
 
 // Beside a record: the path of its root from the `pravoc.hcl` that declares it.
 constexpr std::string_view kOwnerFile = "pravoc-root";
+// In the data directory: the workspace that the user has selected as an environment. One that Terraform or a migration
+// has left in `environment` must not become the default of `destroy`.
+constexpr std::string_view kSelectionFile = "pravoc-selection";
 
 std::string own_record_directory(const Environment& process) {
   return fmt::format("{}/environments/{}", data_directory(process), selected_name(process));
@@ -62,8 +65,18 @@ std::string selected_name(const Environment& process) {
   static Remembered<std::string> names;
   const std::string directory = process.absolute_directory();
   return *names.get(process.get("TF_WORKSPACE") + directory, [&] {
-    return description_of(directory)->has_names() ? environment_of_workspace(directory, chosen_workspace(process)) : "";
+    if (!description_of(directory)->has_names()) return std::string();
+    const std::string workspace = chosen_workspace(process);
+    std::string confirmed;
+    std::getline(std::ifstream(std::filesystem::path(data_directory(process)) / kSelectionFile), confirmed);
+    return workspace_is_overridden(process) || workspace == confirmed ? environment_of_workspace(directory, workspace)
+                                                                      : "";
   });
+}
+
+void confirm_selection(const Environment& process, const std::string& workspace) {
+  // If this fails, no environment is selected.
+  std::ofstream(std::filesystem::path(data_directory(process)) / kSelectionFile) << workspace;
 }
 
 const RootEnvironment* find_environment(const RootDescription& root, const std::string& name) {

@@ -15,6 +15,8 @@ inline constexpr std::string_view kEnvironmentVariable = "PRAVO_ENVIRONMENT";
 inline bool has_environment_option(const Environment& process) { return !process.get(kEnvironmentVariable).empty(); }
 // The name in `-environment`, or else that of the environment of the chosen workspace. It may be empty.
 std::string selected_name(const Environment& process);
+// For `workspace select` and `workspace new`: lets the recorded workspace select its environment.
+void confirm_selection(const Environment& process, const std::string& workspace);
 // Empty unless exactly one environment of the root has this workspace, and declares it.
 std::string environment_of_workspace(const std::string& directory, const std::string& workspace);
 

@@ -78,13 +78,13 @@ std::optional<std::string> selected_workspace(std::string_view tag, const std::v
 }
 
 bool choose_workspace(std::string_view name, const Environment& environment, Diagnostics& diags) {
-  if (const auto selected = selected_environment(environment);
-      selected && !selected->fixed_workspace().empty() && has_environment_option(environment)) {
-    if (name == selected->fixed_workspace()) return true;
+  if (const auto selected = selected_environment(environment); selected && !selected->fixed_workspace().empty() &&
+                                                               has_environment_option(environment) &&
+                                                               name != selected->fixed_workspace()) {
     diags
         .emit({}, diag::EnvironmentConflict,
               fmt::format("`pravoc.hcl` selects the workspace `{}`", selected->fixed_workspace()))
-        .help("declare an environment for the other workspace, and pass `-environment`");
+        .help("omit `-environment` and PRAVO_ENVIRONMENT, or name an environment with the other workspace");
     return false;
   }
   std::string directory = data_directory(environment);

@@ -79,13 +79,14 @@ void save_failure(runtime::Plan failure, const RunRequest& request, const RunHos
 
 // False after an error.
 bool select_planned_environment(const runtime::Plan& plan, const RunHost& host) {
-  if (host.environment.get(kEnvironmentVariable).empty()) host.select_environment(plan.environment);
-  const std::string name = host.environment.get(kEnvironmentVariable);
+  if (selected_name(host.environment).empty()) host.select_environment(plan.environment);
+  const std::string name = selected_name(host.environment);
   if (name == plan.environment) return true;
   Diagnostics diags;
   diags.emit({}, diag::EnvironmentConflict, fmt::format("the plan was not made for environment `{}`", printable(name)))
       .help(plan.environment.empty() ? "run `pravoc plan` again with this environment"
-                                     : fmt::format("it is for `{}`", printable(plan.environment)));
+                                     : fmt::format("it is for `{0}`; if you mean that, pass `-environment={0}`",
+                                                   printable(plan.environment)));
   host.listener.report(Compilation(), diags);
   return false;
 }

@@ -13,7 +13,6 @@
 #include "runtime/backend/kinds/kinds.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/settings_backend.h"
-#include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
@@ -157,7 +156,7 @@ bool check_environment(Compilation& c, const std::vector<frontend::VarArgument>&
   if (name.empty() && all.empty() && !root->has_names()) return true;
   const RootEnvironment* selected = find_environment(*root, name);
   if (selected == nullptr || (selected->is_only_backend && needs_state)) {
-    report_no_selection(*root, name, chosen_workspace(c.environment), diags);
+    report_no_selection(*root, name, c.environment.get("TF_WORKSPACE"), diags);
     return false;
   }
   const std::shared_ptr<const repository::RootStates> states = repository::states_of(directory, name);

@@ -90,11 +90,25 @@ bool selects_environment(const StateHost& host, const std::string& workspace) {
          !environment_of_workspace(host.environment.resolve("."), workspace).empty();
 }
 
+bool has_environments(const StateHost& host) { return description_of(host.environment.resolve("."))->has_names(); }
+
+bool select_for_user(const StateHost& host, const std::string& workspace, Diagnostics& diags) {
+  if (!choose_workspace(workspace, host.environment, diags)) return false;
+  if (!has_environments(host)) return true;
+  // A script that names its environments gets no default for later commands, and keeps no earlier one.
+  const bool is_named = has_environment_option(host.environment);
+  confirm_selection(host.environment, is_named ? "" : workspace);
+  if (is_named) return true;
+  if (const std::string name = environment_of_workspace(host.environment.resolve("."), workspace); !name.empty())
+    host.notice(fmt::format("commands without `-environment` now use the environment `{}`", name));
+  return true;
+}
+
 // For a command that names a workspace: those in the backend of its environment. Selecting `default` leaves an
 // environment, so that one needs none.
 std::optional<Workspaces> find_workspaces_beside(const std::string& name, StateHost host, PlaceUse use, bool keys) {
   if (name == "default" && !selects_environment(host, name)) return find_workspaces(host, keys);
-  if (!has_environment_option(host.environment) && description_of(host.environment.resolve("."))->has_names())
+  if (!has_environment_option(host.environment) && has_environments(host))
     host.environment = in_workspace(host.environment, name);
   return list_at_place(host, use, keys);
 }
@@ -134,7 +148,7 @@ bool add_workspace(const StateHost& host, const WorkspaceRequest& options) {
               ((contents && found->place.remote && found->place.remote->has_default()) ||
                create_empty_workspace(host, found->place, options, diags)) &&
               (!contents || fill_workspace(options, found->place, std::move(*contents), host)) &&
-              choose_workspace(options.name, host.environment, diags);
+              select_for_user(host, options.name, diags);
   host.report(diags);
   return good;
 }
@@ -146,18 +160,16 @@ std::optional<WorkspaceSwitch> switch_workspace(const StateHost& host, const Wor
   if (!found) return std::nullopt;
   Diagnostics diags;
   const std::vector<std::string>& names = found->names;
-  // Even `default` selects its environment only once it is chosen.
-  const std::string current =
-      (selects_environment(host, options.name) ? chosen_workspace : current_workspace)(host.environment);
   bool created = false;
   if (workspace_is_overridden(host.environment)) {
     diags.emit({}, diag::WorkspaceOverridden, printable(current_workspace(host.environment)));
   } else if (!is_workspace_name(options.name)) {
     diags.emit({}, diag::InvalidWorkspaceName, printable(options.name))
         .help("a name may contain letters, digits and `-_.~$&+=:@`");
-  } else if (options.name == current &&
+  } else if (options.name == current_workspace(host.environment) &&
              (!options.create || !found->place.remote || llvm::is_contained(names, options.name))) {
-    return WorkspaceSwitch::Unchanged;
+    // The workspace may be current only through `-environment`, or without selecting its environment yet.
+    if (!has_environments(host)) return WorkspaceSwitch::Unchanged;
   } else if (!llvm::is_contained(names, options.name)) {
     if (options.create) {
       created = create_empty_workspace(host, found->place, options, diags);
@@ -169,7 +181,7 @@ std::optional<WorkspaceSwitch> switch_workspace(const StateHost& host, const Wor
                                 options.name));
     }
   }
-  bool good = !diags.has_errors() && choose_workspace(options.name, host.environment, diags);
+  bool good = !diags.has_errors() && select_for_user(host, options.name, diags);
   host.report(diags);
   if (!good) return std::nullopt;
   return created ? WorkspaceSwitch::Created : WorkspaceSwitch::Switched;
