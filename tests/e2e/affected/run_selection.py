@@ -5,6 +5,7 @@ import unittest
 
 from estates import EMPTY, EstateCase, backend, output, reader
 
+from advice import follow
 from project_case import block
 
 MODULE = 'variable "env" {}\n' + EMPTY + output('"${var.env} in ${terraform.workspace}"')
@@ -113,6 +114,15 @@ class Workspaces(Selection):
         self.app("plan", NOT_SELECTED, code=1)
         self.app("workspace select default")
         self.app("plan", "prod in default")
+
+    def test_a_migration_starts_from_the_record_that_knows_the_states(self):
+        self.declare(["dev", "prod"], "workspace = environment")
+        self.estate.says("init ./...")
+        self.app("apply -auto-approve -environment=prod")
+        self.estate.write("app/main.tf", MODULE + backend("local", 'workspace_dir = "moved"'))
+        self.app("workspace select prod", "-migrate-state -environment=prod", code=1)
+        follow(self.estate, self.app("init -force-copy", code=1), "run {} to copy all", cwd="app")
+        self.assertIn("prod in prod", self.estate.read("app/moved/prod/terraform.tfstate"))
 
     def test_the_options_of_one_environment_reach_no_other(self):
         self.declare(["dev", "prod"], "workspace = environment")

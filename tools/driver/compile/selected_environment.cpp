@@ -118,6 +118,10 @@ std::string record_directory(const Environment& process) {
              : own;
 }
 
+std::string environment_with_own_record(const Environment& process) {
+  return record_directory(process) == data_directory(process) ? "" : selected_name(process);
+}
+
 void separate_record(const Environment& process, std::string_view file) {
   const std::filesystem::path shared = record_directory(process);
   const std::filesystem::path own = own_record_directory(process);

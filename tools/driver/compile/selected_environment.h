@@ -33,6 +33,8 @@ void add_environment_inputs(const Environment& process, std::vector<frontend::Va
 // Where `init` records the backend. An environment has a directory of its own, so no record serves two. Only the
 // workspaces of one backend share the record of an `init` without `-environment`, as they do in Terraform.
 std::string record_directory(const Environment& process);
+// The `-environment` with which `init` reaches that record; empty for a shared one.
+std::string environment_with_own_record(const Environment& process);
 // For `init -environment`, whose options must not reach the other environments: copies a shared record of this name.
 void separate_record(const Environment& process, std::string_view file);
 // With links that make it a TF_DATA_DIR for Terraform, and the path of its root. The write of the record reports a

@@ -110,7 +110,7 @@ bool was_initialized_with_arguments(const Compilation& compilation) {
 
 void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report, bool may_lack_arguments,
                               InitAdvice advice) {
-  advice.environment = compilation.environment.get(kEnvironmentVariable);
+  advice.environment = environment_with_own_record(compilation.environment);
   if (may_lack_arguments && !selected_environment(compilation.environment) &&
       was_initialized_with_arguments(compilation))
     report.help(
