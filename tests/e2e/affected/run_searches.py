@@ -67,6 +67,9 @@ class Searches(EstateCase):
             self.assertIn("out/x/main.tf", str(editor.settle()))
         for argument in ("out/x", "out/...", "gen/...", "node_modules/..."):
             self.estate.says(f"check {argument}", "x/main.tf:1", code=1)
+        for pattern, found in (("**", []), ("out/*", ["out/x"]), ("gen/*", ["gen/x"]), ("gen/x", ["gen/x"])):
+            self.estate.write("pravoc.hcl", block(f'roots "{pattern}"'))
+            self.assertEqual(self.listed(), {"app", *found})
 
     def test_a_nested_work_tree_is_no_twin(self):
         self.estate.commit({"app/main.tf": EMPTY + backend("local", f'path = "{self.home}/state"'),

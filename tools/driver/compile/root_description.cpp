@@ -107,6 +107,8 @@ struct RootDescriber {
     if (blocks.empty() || path.find(".terragrunt-cache/") != std::string::npos ||
         load::file_kind(directory + "/terragrunt.hcl") != load::FileKind::Missing)
       return false;
+    for (const settings::RootsBlock& block : blocks)
+      is_named |= top != directory && (block.pattern + '/').starts_with(path + '/');
     const auto matches = [&](const settings::RootsBlock& block) {
       return path == "." ? block.pattern == "." || block.pattern == "**"
                          : functions::glob_match(block.pattern, path) == functions::GlobMatch::Yes;
@@ -133,6 +135,7 @@ struct RootDescriber {
   Names& names;
   bool evaluates = true;
   std::string option{};
+  bool is_named = false;
   Diagnostics diags{};
   RootDescription out{};
 };
@@ -211,6 +214,14 @@ FileId describing_file(const std::string& directory, SourceManager& sources, Nam
   RootDescriber describer{load::real_path(directory).value_or(""), sources, names, /*evaluates=*/false};
   describer.read_files();
   return describer.out.file;
+}
+
+bool is_named_in_settings(const std::string& directory) {
+  SourceManager sources;
+  Names names;
+  RootDescriber describer{directory, sources, names, /*evaluates=*/false};
+  describer.read_files();
+  return describer.is_named;
 }
 
 const DescribedRoot& described_root(Compilation& compilation, const std::string& directory) {

@@ -71,6 +71,9 @@ std::shared_ptr<const RootDescription> description_of(const std::string& directo
 // Only RootDescription::file, for which no expression is evaluated.
 FileId describing_file(const std::string& directory, SourceManager& sources, Names& names);
 
+// Whether the pattern of a `roots` block spells out the path of this real directory, or starts with it.
+bool is_named_in_settings(const std::string& directory);
+
 struct DescribedRoot {
   RootDescription root;
   Diagnostics diags;

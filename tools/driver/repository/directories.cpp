@@ -13,6 +13,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/language.h"
 #include "tools/driver/compile/remembered.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/repository/real_paths.h"
 
 namespace pravo::repository {
@@ -106,9 +107,24 @@ SearchFilter::SearchFilter(const std::string& start)
     : skips_ignored_(driver::is_work_tree_top(start) ||
                      (!driver::work_tree_top(start).empty() && !ignored_.contains(start, true))) {}
 
+// `roots "build/*"` names the ignored `build`, and so asks for what is in it. `roots "*"` does not.
+bool SearchFilter::is_declared(std::string directory) {
+  while (!driver::is_named_in_settings(directory)) {
+    directory = path_dirname(directory);
+    // Only a rule for all that a directory holds, such as `build/` or `build/*`, matches this name.
+    if (!ignored_.contains(join_path(directory, " "), true) || driver::is_work_tree_top(directory)) return false;
+  }
+  return true;
+}
+
 bool SearchFilter::enters(const std::string& directory) {
-  return !is_tool_name(path_basename(directory)) &&
-         (!skips_ignored_ || !(ignored_.contains(directory, true) || ignored_.is_nested_work_tree(directory)));
+  if (is_tool_name(path_basename(directory))) return false;
+  return !skips_ignored_ || !(ignored_.contains(directory, true) || ignored_.is_nested_work_tree(directory)) ||
+         is_declared(directory);
+}
+
+bool SearchFilter::counts(const std::string& file) {
+  return !skips_ignored_ || !ignored_.contains(file, false) || is_declared(path_dirname(file));
 }
 
 RootCandidates find_source_directories(const std::vector<std::string>& arguments) {

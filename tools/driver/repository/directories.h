@@ -33,10 +33,12 @@ class SearchFilter {
   explicit SearchFilter(const std::string& start);
 
   bool enters(const std::string& directory);
-  bool counts(const std::string& file) { return !skips_ignored_ || !ignored_.contains(file, false); }
+  bool counts(const std::string& file);
   void include_ignored() { skips_ignored_ = false; }
 
  private:
+  bool is_declared(std::string directory);
+
   driver::IgnoredPaths ignored_;
   bool skips_ignored_;
 };
