@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Patterns of environments, and the environment that a workspace selects."""
 import json
+import random
 import unittest
 
 from estates import EMPTY, EstateCase, backend, output, reader
@@ -121,13 +122,28 @@ class Workspaces(Selection):
         self.app("apply -auto-approve -environment=prod")
         self.estate.write("app/main.tf", MODULE + backend("local", 'workspace_dir = "moved"'))
         self.app("workspace select prod", "-migrate-state -environment=prod", code=1)
-        follow(self.estate, self.app("init -force-copy", code=1), "run {} to copy all", cwd="app")
+        follow(self.estate, self.app("init", code=1), "run {} to copy the state", cwd="app")
+        self.app("plan -environment=prod -detailed-exitcode")
         self.assertIn("prod in prod", self.estate.read("app/moved/prod/terraform.tfstate"))
+
+    def test_the_last_init_that_covers_an_environment_decides(self):
+        self.declare(["dev", "prod"], "workspace = environment")
+        rng, places = random.Random(1), {}
+        for step in range(40):
+            name = rng.choice(["dev", "prod", ""])
+            self.app(f"init -reconfigure -backend-config=workspace_dir=at{step}", PRAVO_ENVIRONMENT=name,
+                     TF_WORKSPACE=rng.choice(["", name or "dev"]))
+            places |= dict.fromkeys([name] if name else ["dev", "prod"], f"at{step}")
+            for name, place in places.items():
+                self.app(f"apply -auto-approve -var=env={step}",
+                         **{rng.choice(["PRAVO_ENVIRONMENT", "TF_WORKSPACE"]): name})
+                self.assertIn(f'"{step} in {name}"', self.estate.read(f"app/{place}/{name}/terraform.tfstate"))
 
     def test_the_options_of_one_environment_reach_no_other(self):
         self.declare(["dev", "prod"], "workspace = environment")
         self.app("init")
         self.app("init -reconfigure -environment=dev -backend-config=workspace_dir=own")
+        self.app("init", "different backend settings", code=1)
         for name, directory in (("dev", "own"), ("prod", "terraform.tfstate.d")):
             self.app("apply -auto-approve", TF_WORKSPACE=name)
             self.assertIn(f"{name} in", self.estate.read(f"app/{directory}/{name}/terraform.tfstate"))

@@ -18,6 +18,7 @@
 #include "tools/driver/compile/language.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/state/hosted_workspaces.h"
+#include "tools/driver/state/record_directory.h"
 
 namespace pravo::compare {
 

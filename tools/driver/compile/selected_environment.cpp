@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/driver/compile/language.h"
 #include "tools/driver/compile/remembered.h"
 #include "tools/driver/compile/workspaces.h"
 
@@ -15,15 +14,9 @@ namespace pravo::driver {
 
 namespace {
 
-// Beside a record: the path of its root from the `pravoc.hcl` that declares it.
-constexpr std::string_view kOwnerFile = "pravoc-root";
 // In the data directory: the workspace that the user has selected as an environment. One that Terraform or a migration
 // has left in `environment` must not become the default of `destroy`.
 constexpr std::string_view kSelectionFile = "pravoc-selection";
-
-std::string own_record_directory(const Environment& process) {
-  return fmt::format("{}/environments/{}", data_directory(process), selected_name(process));
-}
 
 // An empty value unsets the variable.
 std::vector<std::string> entries_with(const Environment& process, std::string_view variable, const std::string& value) {
@@ -101,54 +94,6 @@ void add_environment_inputs(const Environment& process, std::vector<frontend::Va
   variables.insert(variables.begin(), files.begin(), files.end());
   std::erase_if(selected->tags, [&](const std::string& tag) { return std::ranges::count(tags, tag) > 0; });
   tags.insert(tags.begin(), selected->tags.begin(), selected->tags.end());
-}
-
-std::string record_directory(const Environment& process) {
-  const std::optional<RootEnvironment> selected = selected_environment(process);
-  std::string shared = data_directory(process);
-  if (!selected || selected->name.empty()) return shared;
-  std::string own = own_record_directory(process);
-  std::error_code ignored;
-  if (!description_of(process.resolve("."), selected->name)->common_backend || std::filesystem::exists(own, ignored))
-    return own;
-  // A record from before the declaration may have the options of another environment.
-  return !has_environment_option(process) ||
-                 std::filesystem::exists(std::filesystem::path(shared) / kOwnerFile, ignored)
-             ? shared
-             : own;
-}
-
-std::string environment_with_own_record(const Environment& process) {
-  return record_directory(process) == data_directory(process) ? "" : selected_name(process);
-}
-
-void separate_record(const Environment& process, std::string_view file) {
-  const std::filesystem::path shared = record_directory(process);
-  const std::filesystem::path own = own_record_directory(process);
-  if (!has_environment_option(process) || shared == own) return;
-  std::error_code ignored;  // the write of the record reports a failure
-  std::filesystem::create_directories(own, ignored);
-  std::filesystem::copy_file(shared / file, own / file, ignored);
-}
-
-void make_record_directory(const Environment& process) {
-  const std::filesystem::path directory = record_directory(process);
-  std::error_code ignored;
-  std::filesystem::create_directories(directory, ignored);
-  if (const auto root = description_of(process.resolve(".")); !root->environments.empty() || root->has_names())
-    std::ofstream(directory / kOwnerFile)
-        << std::filesystem::relative(process.resolve("."), root->top, ignored).string();
-  if (directory == data_directory(process)) return;
-  for (const char* name : {"modules", "providers"})
-    std::filesystem::create_directory_symlink(std::filesystem::path("../..") / name, directory / name, ignored);
-}
-
-bool has_copied_record(const Environment& process) {
-  std::string name;
-  if (!std::getline(std::ifstream(std::filesystem::path(record_directory(process)) / kOwnerFile), name)) return false;
-  const std::filesystem::path owner = std::filesystem::path(description_of(process.resolve("."))->top) / name;
-  std::error_code ignored;
-  return has_sources(owner) && !std::filesystem::equivalent(owner, process.resolve("."), ignored);
 }
 
 Environment in_root(const Environment& process, const std::string& directory, const std::string& name) {

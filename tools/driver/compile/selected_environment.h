@@ -30,20 +30,6 @@ std::optional<RootEnvironment> selected_environment(const Environment& process);
 void add_environment_inputs(const Environment& process, std::vector<frontend::VarArgument>& variables,
                             std::vector<std::string>& tags);
 
-// Where `init` records the backend. An environment has a directory of its own, so no record serves two. Only the
-// workspaces of one backend share the record of an `init` without `-environment`, as they do in Terraform.
-std::string record_directory(const Environment& process);
-// The `-environment` with which `init` reaches that record; empty for a shared one.
-std::string environment_with_own_record(const Environment& process);
-// For `init -environment`, whose options must not reach the other environments: copies a shared record of this name.
-void separate_record(const Environment& process, std::string_view file);
-// With links that make it a TF_DATA_DIR for Terraform, and the path of its root. The write of the record reports a
-// failure.
-void make_record_directory(const Environment& process);
-
-// Whether the record was made in another declared root, which still exists. It is then about the state of that one.
-bool has_copied_record(const Environment& process);
-
 // The same variables for another root and environment.
 Environment in_root(const Environment& process, const std::string& directory, const std::string& name);
 // The same variables, with this TF_WORKSPACE.

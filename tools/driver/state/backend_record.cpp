@@ -22,6 +22,7 @@
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/migrate_states.h"
+#include "tools/driver/state/record_directory.h"
 #include "tools/driver/state/remote_backend.h"
 #include "tools/driver/state/remote_record.h"
 
@@ -110,7 +111,7 @@ bool was_initialized_with_arguments(const Compilation& compilation) {
 
 void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report, bool may_lack_arguments,
                               InitAdvice advice) {
-  advice.environment = environment_with_own_record(compilation.environment);
+  advice.environment = environment_to_initialize(compilation.environment);
   if (may_lack_arguments && !selected_environment(compilation.environment) &&
       was_initialized_with_arguments(compilation))
     report.help(

@@ -9,7 +9,6 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/remote.h"
-#include "ir/diagnostics/repository.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/settings_backend.h"
@@ -18,6 +17,7 @@
 #include "tools/driver/state/environment_guard.h"
 #include "tools/driver/state/hosted_workspaces.h"
 #include "tools/driver/state/missing_workspace.h"
+#include "tools/driver/state/record_directory.h"
 #include "tools/driver/state/remote_backend.h"
 #include "tools/driver/state/shared_state.h"
 
@@ -272,23 +272,6 @@ void record_target(Compilation& c, const BackendTarget& target, bool reconfigure
   if (failure) c.diags.emit({}, diag::BackendNotRecorded, failure.message());
 }
 
-// The former backend is known only to the environments, so nothing would be copied.
-void refuse_migration_without_record(Compilation& c) {
-  if (has_environment_option(c.environment) || !environment_with_own_record(c.environment).empty() ||
-      !description_of(c.environment.resolve("."))->has_names())
-    return;
-  const std::filesystem::path records = data_directory(c.environment) + "/environments";
-  std::error_code ignored;
-  for (const auto& entry : std::filesystem::directory_iterator(records, ignored)) {
-    const std::string name = entry.path().filename();
-    if (!selected_environment(in_root(c.environment, ".", name))) continue;
-    c.diags
-        .emit({}, diag::EnvironmentNotSelected, fmt::format("environment `{}` has its own record of the backend", name))
-        .help(InitAdvice{false, name}.help("run {} to copy all workspaces", "-migrate-state"));
-    return;
-  }
-}
-
 bool reads_workspace(const Compilation& c) {
   for (uint32_t file = 0; file < c.sources.size(); ++file)
     for (const std::string_view reference : {"terraform.workspace", "tofu.workspace"})
@@ -349,12 +332,11 @@ InitializedBackend initialize_backend(Compilation& c, BackendInitOptions options
   options.repeated.has_backend_config = !options.arguments.empty();
   if (check_environment(c, c.variable_arguments, c.diags, /*needs_state=*/false))
     options.arguments = backend_arguments_of_init(c, options.arguments);
-  if ((options.migrate || options.force_copy) && !c.diags.has_errors()) refuse_migration_without_record(c);
+  if (!c.diags.has_errors()) prepare_records(c, options.reconfigure);
   if (c.diags.has_errors()) return {.state = {}, .copied = {}, .valid_arguments = false, .configured = {}};
   if (std::error_code ignored; has_copied_record(c.environment))
     std::filesystem::remove(backend_record_path(c), ignored);
-  separate_record(c.environment, c.traits().backend_record);
-  options.repeated.environment = environment_with_own_record(c.environment);
+  options.repeated.environment = environment_to_initialize(c.environment);
   options.reads_workspace = reads_workspace(c);
   const auto recorded = [&] {
     runtime::FileError ignored;  // settle_backend() reports it

@@ -19,6 +19,7 @@
 #include "runtime/support/file_io.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
+#include "tools/driver/state/record_directory.h"
 
 namespace pravo::driver {
 

@@ -19,6 +19,7 @@
 #include "tools/driver/state/encryption.h"
 #include "tools/driver/state/environment_guard.h"
 #include "tools/driver/state/hosted_workspaces.h"
+#include "tools/driver/state/record_directory.h"
 #include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
