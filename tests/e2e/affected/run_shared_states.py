@@ -126,6 +126,11 @@ class Undeclared(EstateCase):
         self.estate.symlink("alias", "db")
         self.assert_quiet()
 
+    def test_the_neighbour_of_an_ignored_root(self):
+        self.estate.write({"gen/a/main.tf": SHARED + EMPTY, "gen/b/main.tf": SHARED, ".gitignore": "gen/\n"})
+        self.estate.apply(cwd="gen/a")
+        self.estate.says("plan -strict", "`../a`", "[shared-state]", cwd="gen/b", code=1)
+
     def test_a_copied_specification(self):
         server = self.enterContext(fixture_http.Fixture())
         settings = block('backend "http"', *(f'{name} = "{text}"' for name, text in server.settings("s").items()))

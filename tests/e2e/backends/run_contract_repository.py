@@ -92,6 +92,9 @@ if peers.enabled("terraform"):
             project.says("init ./...")
             project.says(APPLY, cwd="db")
             project.says("plan -strict", "`../db` has the same state if it uses the same server", cwd="dns")
+            project.write("pravoc.hcl", block('roots "*"', 'environments = ["prod"]'))
+            project.says("init ./...")
+            project.says("plan -strict -environment=prod", "[shared-state]", cwd="dns", code=1)
 
 
 class Coverage(Case):

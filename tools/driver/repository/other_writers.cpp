@@ -88,7 +88,8 @@ class WriterSearch {
       const auto is_namesake = [&](const StateName& state) { return are_namesakes(own_.name, state); };
       if (std::ranges::none_of(written.narrowest(), is_namesake) || !overlap(own_.name.server, written.usual.server))
         return;
-      evidence = Found::UnknownServer;
+      evidence = evidence == Found::Declared && environment == own_.environment ? Found::SameEnvironment
+                                                                                : Found::UnknownServer;
     }
     if (only_declared_ && evidence != Found::Declared) return;
     if (!strongest_ || evidence > strongest_->evidence)
@@ -110,9 +111,13 @@ std::optional<OtherWriter> find_other_writer(const OwnState& own, bool only_decl
       own.directory.find("/.terragrunt-cache/") != std::string::npos)
     return std::nullopt;
   WriterSearch search(own, only_declared);
-  const std::shared_ptr<const std::vector<PossibleRoot>> roots = possible_roots(top, own.name.backend);
-  for (const PossibleRoot& root : *roots)
-    if (root.directory != own.directory) search.visit(root);
+  // The neighbours of a root that Git ignores count too, since the user runs such roots.
+  for (const std::string& start : {top, path_dirname(own.directory)}) {
+    const std::shared_ptr<const std::vector<PossibleRoot>> roots = possible_roots(start, own.name.backend);
+    for (const PossibleRoot& root : *roots)
+      if (root.directory != own.directory) search.visit(root);
+    if (own.directory == top || std::ranges::count(*roots, own.directory, &PossibleRoot::directory) > 0) break;
+  }
   return search.strongest();
 }
 

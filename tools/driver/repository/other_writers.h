@@ -19,9 +19,10 @@ struct OwnState {
 struct OtherWriter {
   // From the weakest to the strongest.
   enum class Evidence : uint8_t {
-    UnknownServer,   // it has the container and the key, and leaves the server to an option or a variable
-    OtherWorkspace,  // as Undeclared, but another workspace is selected in its directory
-    Undeclared,      // it has the state if it runs in this workspace, and nothing overrides its block
+    UnknownServer,    // it has the container and the key, and leaves the server to an option or a variable
+    OtherWorkspace,   // as Undeclared, but another workspace is selected in its directory
+    SameEnvironment,  // as UnknownServer, but declared in this environment, so `DIR/...` gives it the same variables
+    Undeclared,       // it has the state if it runs in this workspace, and nothing overrides its block
     Declared,
   };
   Evidence evidence = Evidence::UnknownServer;

@@ -52,13 +52,13 @@ void warn_of_shared_state(const StatePlace& place, const std::string& workspace,
       place, selected_environment(place.environment).value_or(RootEnvironment()), workspace, /*only_declared=*/false);
   if (!other) return;
   std::string condition;
-  if (other->evidence == WriterEvidence::UnknownServer)
+  if (other->evidence == WriterEvidence::UnknownServer || other->evidence == WriterEvidence::SameEnvironment)
     condition = " if it uses the same server";
   else if (other->evidence != WriterEvidence::Declared && workspace != "default")
     condition = fmt::format(" in the workspace `{}`", workspace);
   Diagnostics found;
   found.emit({}, diag::SharedState, printable(other->label), condition);
-  if (is_strict && other->evidence >= WriterEvidence::Undeclared) found.set_severity(Severity::Error);
+  if (is_strict && other->evidence >= WriterEvidence::SameEnvironment) found.set_severity(Severity::Error);
   diags.append(std::move(found));
 }
 
