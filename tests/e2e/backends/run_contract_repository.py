@@ -69,6 +69,12 @@ class Cloud(contract_repository.RepositoryContract):
             project.says(command + " -environment=prod")
         self.assertEqual(len(self.fixture.workspaces[self.state + "prod"].state["resources"]), 1)
 
+    def test_a_corrected_copy_is_not_told_to_keep_the_old_name(self):
+        project = self.repository({"main.tf": module("a", "terraform.workspace"), "backend.tf": self.backend("db")})
+        project.says("init")
+        project.write("backend.tf", self.backend("dns"))
+        self.assertNotIn("former value", project.says("init -reconfigure"))
+
     def test_init_does_not_select_the_only_workspace(self):
         self.prepare("prod")
         project = self.repository({"main.tf": module("a") + self.backend_of_environments(),

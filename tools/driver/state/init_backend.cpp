@@ -313,8 +313,8 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
   const std::string selected = current_workspace(c.environment);
   if (change.run()) out.state = read_selected_state(c, target->place, may_ask ? options.ask : nullptr);
   // A migration warns for each of its workspaces.
-  if (is_hosted_backend(record) && options.reads_workspace && !change.migration() &&
-      selected != current_workspace(c.environment))
+  if (is_hosted_backend(record) && options.reads_workspace && !change.migration() && out.state &&
+      out.state->has_resources() && selected != current_workspace(c.environment))
     warn_of_workspace_name(selected, current_workspace(c.environment), c.diags);
   if (out.state) record_target(c, *target, options.reconfigure);
   if (std::optional<StateMigration>& migration = change.migration()) {
