@@ -363,6 +363,7 @@ bool StateMigration::retire(const Transfer& transfer) const {
 }
 
 std::vector<std::string> abandoned_workspaces(const StatePlace& from, const StatePlace& to) {
+  if (!from.remote && !to.remote && from.local == to.local) return {};
   Diagnostics ignored;
   std::vector<std::string> names = list_workspaces(from, ignored).value_or(std::vector<std::string>());
   std::erase_if(names, [&](const std::string& name) {
