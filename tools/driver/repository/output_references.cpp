@@ -1,6 +1,7 @@
 #include "tools/driver/repository/output_references.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <string_view>
@@ -8,6 +9,8 @@
 
 #include "ir/program/walk.h"
 #include "passes/analysis/module_index.h"
+#include "passes/analysis/sources.h"
+#include "passes/trace/mark_explain.h"
 #include "tools/driver/repository/pattern.h"
 
 namespace pravo::repository {
@@ -138,7 +141,7 @@ class ReferenceFinder {
                                                    : shapes_.of(module, body.operand(id, 1));
       if (name.exact() == nullptr) continue;
       const bool optional = guarded[i] || inst.operand_count > 2 || has_default(reads_[alias->read], *name.exact());
-      if (module == 0) in_root_.emplace(id, std::pair(alias->read, out_[alias->read].size()));
+      references_.emplace(std::pair(module, id), std::pair(alias->read, out_[alias->read].size()));
       out_[alias->read].push_back({*name.exact(), body.range(id), optional});
     }
   }
@@ -148,36 +151,28 @@ class ReferenceFinder {
     return may_have_key(shapes_.of(read.module, config).at("defaults"), output);
   }
 
-  // Only through what keeps a value whole and readable.
   void add_exports() {
-    constexpr std::string_view kCarriers[] = {"base64encode", "coalesce", "concat", "format",    "join",
-                                              "jsonencode",   "merge",    "try",    "yamlencode"};
-    const ModuleBody& body = shapes_.modules().body(0);
-    size_t steps_left = in_root_.empty() ? 0 : 10 * body.insts.size();
-    for (const OutputInfo& output : body.outputs) {
-      std::set<InstId> seen;
-      for (std::vector pending{body.operand(output.inst, 0)}; !pending.empty() && steps_left > 0; --steps_left) {
-        const InstId id = pending.back();
-        pending.pop_back();
-        if (!seen.insert(id).second) continue;
-        if (const auto found = in_root_.find(id); found != in_root_.end())
-          out_[found->second.first][found->second.second].exports.emplace_back(program_.text(output.name),
-                                                                               body.use_range(output.inst, 0));
-        const OpKind kind = body.inst(id).kind;
-        const std::string_view cue = kind == OpKind::Cue ? program_.text(NameId(body.inst(id).payload)) : "";
-        if (cue == "export" || cue == "interpolate" || kind == OpKind::Local || kind == OpKind::Template ||
-            kind == OpKind::Object || kind == OpKind::Tuple || op_info(kind).group == OpGroup::Marks ||
-            std::ranges::count(kCarriers, called_function(program_, body.inst(id))) > 0)
-          for (const uint32_t operand : body.operand_indexes(id)) pending.emplace_back(operand);
-      }
+    const ModuleBody& root = shapes_.modules().body(0);
+    if (references_.empty()) return;
+    for (const OutputInfo& output : root.outputs) {
+      std::set<std::pair<size_t, size_t>> held;
+      passes::visit_sources(shapes_.modules(), 0, output.inst, [&](uint32_t module, InstId id) {
+        if (const auto found = references_.find({module, id}); found != references_.end()) held.insert(found->second);
+        // A comparison or a digest does not pass the value on.
+        const Inst& inst = shapes_.modules().body(module).inst(id);
+        return inst.kind != OpKind::Binary && !passes::is_one_way_function(called_function(program_, inst));
+      });
+      for (const auto& [read, reference] : held)
+        out_[read][reference].exports.emplace_back(program_.text(output.name), root.use_range(output.inst, 0));
     }
   }
 
   ProgramShapes& shapes_;
   const Program& program_;
   const std::vector<StateRead>& reads_;
-  std::vector<std::unordered_map<InstId, Alias>> aliases_;         // by module: its reads, and variables
-  std::unordered_map<InstId, std::pair<size_t, size_t>> in_root_;  // the read, and the index of the reference
+  std::vector<std::unordered_map<InstId, Alias>> aliases_;  // by module: its reads, and variables
+  std::map<std::pair<uint32_t, InstId>, std::pair<size_t, size_t>>
+      references_;  // the read, and the index of the reference
   std::vector<std::vector<OutputReference>> out_;
 };
 
