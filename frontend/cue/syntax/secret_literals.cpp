@@ -21,7 +21,8 @@ bool is_backend_login(std::string_view label, std::string_view text) {
 
 class SecretScanner {
  public:
-  SecretScanner(std::string_view text, FileId file) : text_(text), file_(file) {}
+  SecretScanner(std::string_view text, FileId file, bool with_ephemeral)
+      : text_(text), file_(file), with_ephemeral_(with_ephemeral) {}
 
   std::vector<SourceRange> run(std::span<const Token> tokens) {
     levels_.emplace_back();
@@ -54,7 +55,7 @@ class SecretScanner {
       if (is_label) {
         levels_.back().label = trim(text, "\"");
         levels_.back().secret |= levels_.back().label.ends_with("_wo");
-      } else if (text == "#Ephemeral") {
+      } else if (text == "#Ephemeral" && with_ephemeral_) {
         // Through parentheses and lists, up to the declaration.
         std::find_if(levels_.rbegin(), levels_.rend(), [](const Level& level) { return level.is_struct; })->secret =
             true;
@@ -109,6 +110,7 @@ class SecretScanner {
 
   std::string_view text_;
   FileId file_;
+  bool with_ephemeral_;
   std::vector<Level> levels_;
   std::vector<SourceRange> undecided_;
   std::vector<SourceRange> secrets_;
@@ -116,10 +118,11 @@ class SecretScanner {
 
 }  // namespace
 
-std::vector<SourceRange> secret_literals(const SourceManager& sources, FileId file) {
+std::vector<SourceRange> secret_literals(const SourceManager& sources, FileId file, bool with_ephemeral) {
   if (!sources.name(file).ends_with(".cue")) return {};
   Diagnostics reported_before;
-  return SecretScanner(sources.text(file), file).run(tokenize(sources, file, Extent::Whole, reported_before));
+  return SecretScanner(sources.text(file), file, with_ephemeral)
+      .run(tokenize(sources, file, Extent::Whole, reported_before));
 }
 
 }  // namespace pravo::cue

@@ -4,6 +4,7 @@
 
 #include <llvm/ADT/StringExtras.h>
 
+#include "frontend/cue/syntax/secret_literals.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/query/find_secrets.h"
@@ -92,6 +93,16 @@ bool SecretText::is_public_word(std::string_view word) {
   return false;
 }
 
+// An ephemeral resource of a specification also has arguments such as `name: "orders"`. Outside of a quoted value,
+// such a word belongs to the message or to an address.
+bool SecretText::is_ordinary_word(SourceRange literal) {
+  if (!sources_.name(literal.file).ends_with(".cue") || !std::ranges::all_of(sources_.text(literal), llvm::isAlpha))
+    return false;
+  const auto [named, is_new] = named_.try_emplace(literal.file);
+  if (is_new) named->second = cue::secret_literals(sources_, literal.file, /*with_ephemeral=*/false);
+  return std::ranges::count(named->second, literal) == 0;
+}
+
 // A secret may also be a part of a name, as `billing` is of `var.billing_host`.
 void SecretText::hide(FileId file, std::string& message) {
   const auto is_name = [](char c) { return llvm::isAlnum(c) || c == '_' || c == '-'; };
@@ -99,6 +110,7 @@ void SecretText::hide(FileId file, std::string& message) {
     const std::string_view text = sources_.text(secret);
     if (text.size() < kShortestQuoted) continue;
     for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3)) {
+      if (llvm::StringRef(message).take_front(at).count('"') % 2 == 0 && is_ordinary_word(secret)) continue;
       size_t begin = at;
       size_t end = at + text.size();
       while (begin > 0 && is_name(message[begin - 1])) --begin;

@@ -29,6 +29,7 @@ class SecretText {
 
  private:
   const std::vector<SourceRange>& secrets(FileId file);
+  bool is_ordinary_word(SourceRange literal);
   bool is_public_word(std::string_view word);
   void hide(FileId file, std::string& message);
 
@@ -36,6 +37,7 @@ class SecretText {
   std::map<FileId, std::vector<SourceRange>> found_;     // in the order of the text
   std::map<FileId, std::vector<SourceRange>> comments_;  // likewise
   hcl::SyntaxTree tree_;                                 // of the last file, since diagnostics are sorted by file
+  std::map<FileId, std::vector<SourceRange>> named_;     // of is_ordinary_word()
 };
 
 }  // namespace pravo::driver
