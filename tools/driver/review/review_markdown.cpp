@@ -69,6 +69,7 @@ struct CommentSection {
   std::vector<const ReviewChange*> changes{};  // of the entries, if they have diffs
   size_t listed = 0;
   size_t with_diff = 0;
+  bool folds_diffs = true;
 
   // Both take what they use from `room`, and leave `reserve`.
   void list(size_t& room, size_t reserve) {
@@ -80,7 +81,7 @@ struct CommentSection {
       if (changes[with_diff]->diff.empty()) continue;
       std::string diff = fenced_diff(changes[with_diff]->diff);
       // One click shows any diff.
-      if (!folded) diff = fmt::format("  <details><summary>Diff</summary>\n\n{}\n  </details>\n", diff);
+      if (folds_diffs && !folded) diff = fmt::format("  <details><summary>Diff</summary>\n\n{}\n  </details>\n", diff);
       if (diff.size() + reserve > room) return;
       room -= diff.size();
       entries[with_diff] += diff;
@@ -192,6 +193,14 @@ std::string review_markdown(const Review& review) {
   for (const ReviewStoredSecret& secret : review.stored)
     if (secret.is_new)
       stored.entries.push_back(fmt::format("- {}: {}\n", comment_code(secret.address), comment_code(secret.reason)));
+
+  // About two screens.
+  constexpr size_t kMaxOpenLines = 80;
+  size_t lines = 0;
+  for (const ReviewChange& change : review.changes) lines += 3 + change.diff.size();
+  if (lines <= kMaxOpenLines)
+    for (CommentSection* section : {&destroys, &actions, &updates, &others, &outputs, &drift})
+      section->folded = section->folds_diffs = false;
 
   // In the order of importance. Except for the list of destroys, no part may take all the room on its first turn.
   size_t room = kCommentEntryBytes;
