@@ -274,6 +274,16 @@ bool StateManager::same_contents(const State& state, StateSchemas& schemas) cons
   other.unconfirmed = before->unconfirmed;
   other.transactions = before->transactions;
   other.terraform_version = before->terraform_version = kTerraformVersion;
+  // Terraform drops these records without raising the serial.
+  for (State* side : {&*before, &other}) {
+    for (auto& [name, output] : side->outputs) output.hidden.clear();
+    side->for_each([](StateResource& resource) {
+      for (StateInstance& instance : resource.instances) {
+        if (instance.current) instance.current->hidden.clear();
+        for (auto& [key, object] : instance.deposed) object.hidden.clear();
+      }
+    });
+  }
   return encode(*before, schemas) == encode(other, schemas);
 }
 

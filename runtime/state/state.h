@@ -45,6 +45,8 @@ struct InstanceObject {
   std::string identity_json;
   // The instance of the resource's provider configuration that has the object, where that has `for_each`.
   InstanceKey provider_key;
+  // Which parts were hidden from reviews at the last apply (ValueRedactor::record()). Empty: that is not known.
+  std::string hidden;
 };
 
 struct StateInstance {
@@ -73,6 +75,7 @@ struct StateResource {
 struct StateOutput {
   Value value;
   bool sensitive = false;
+  std::string hidden{};  // as that of an object, but also empty if nothing was hidden
 };
 
 // What conditions found; carried as records of the file.

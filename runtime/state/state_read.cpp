@@ -89,6 +89,8 @@ class StateParser {
           type = read_raw(reader_, text_);
         else if (key == "sensitive")
           output.sensitive = read_flag(reader_);
+        else if (key == "pravo_hidden")
+          output.hidden = read_text(reader_);
         else
           reader_.skip_value();
       });
@@ -212,6 +214,8 @@ class StateParser {
         object.create_before_destroy = read_flag(reader_);
       } else if (key == "prevent_destroy") {
         object.prevent_destroy = read_flag(reader_);
+      } else if (key == "pravo_hidden") {
+        object.hidden = read_text(reader_);
       } else if (key == "skip_destroy") {
         object.skip_destroy = read_flag(reader_);
       } else if (key == "identity_schema_version") {

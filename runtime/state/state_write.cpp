@@ -159,6 +159,7 @@ void write_object(Writer& w, const InstanceKey& key, std::string_view deposed, c
   if (object.skip_destroy) w.flag("skip_destroy");
   // Terraform and OpenTofu ignore it (docs/decisions/recorded-protection.md).
   if (object.prevent_destroy) w.flag("prevent_destroy");
+  if (!object.hidden.empty()) w.member("pravo_hidden", object.hidden);
   w.close('}');
 }
 
@@ -280,6 +281,7 @@ void write_state(Writer& w, const State& state, StateSchemas& schemas) {
     w.key("type");
     w.json(type.to_json());
     if (output.sensitive) w.flag("sensitive");
+    if (!output.hidden.empty()) w.member("pravo_hidden", output.hidden);
     w.close('}');
   }
   w.close('}');

@@ -14,7 +14,7 @@ class RecordReader {
  public:
   explicit RecordReader(JsonReader& reader) : reader_(reader) {}
 
-  void read_into(State& state) {
+  void read_into(State& state, HiddenRecords hidden) {
     read_members(reader_, [&](std::string_view section) {
       if (section != "resources" && section != "attributes") return refuse_unknown_field(reader_);
       read_members(reader_, [&](std::string_view address) {
@@ -23,6 +23,8 @@ class RecordReader {
         read_members(reader_, [&](std::string_view key) { read_resource_member(key); });
       });
     });
+    current_.hidden = hidden[""];
+    for (auto& [key, object] : instance_.deposed) object.hidden = hidden[key];
     if (!reader_.failed()) add_to(state);
   }
 
@@ -145,6 +147,8 @@ class RecordReader {
 
 }  // namespace
 
-void read_record(JsonReader& reader, State& state) { RecordReader(reader).read_into(state); }
+void read_record(JsonReader& reader, HiddenRecords hidden, State& state) {
+  RecordReader(reader).read_into(state, std::move(hidden));
+}
 
 }  // namespace pravo::runtime

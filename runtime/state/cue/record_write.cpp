@@ -78,6 +78,10 @@ void append_record(std::string& out, const StateResource& resource, const Schema
   if (!instance.deposed.empty()) members.raw("deposed", deposed_json(instance, schema));
   append_record_section(out, "resources", resource.address.name, members.object());
   if (instance.current) append_record_section(out, "attributes", resource.address.name, attributes.json);
+  HiddenRecords hidden;
+  if (instance.current) hidden[""] = instance.current->hidden;
+  for (const auto& [key, object] : instance.deposed) hidden[key] = object.hidden;
+  append_hidden_comment(out, hidden);
 }
 
 }  // namespace pravo::runtime

@@ -145,6 +145,8 @@ class SpecificationStateReader {
     if (!std::all_of(files->begin() + 1, files->end(),
                      [&](const BundledFile& file) { return read_file_of_state(file); }))
       return false;
+    HiddenRecords hidden = read_hidden_comment(files->front().text);
+    for (auto& [name, output] : state_.outputs) output.hidden = hidden[name];
     return state_.resource_count() == *record_count_ ||
            refuse({}, fmt::format("it has {} records, but `{}` says {}", state_.resource_count(), kMetaFile,
                                   *record_count_));
@@ -154,7 +156,8 @@ class SpecificationStateReader {
     if (file.name == kOutputsFile) return read_output_values(without_byte_order_mark(file.text));
     if (file.name == kTransactionsFile) return read_cue_file(file, [&](JsonReader& reader) { read_log(reader); });
     if (!file.name.starts_with(kRecordFolder)) return refuse(file.name, "no such file is part of the state format");
-    return read_cue_file(file, [&](JsonReader& reader) { read_record(reader, state_); });
+    return read_cue_file(file,
+                         [&](JsonReader& reader) { read_record(reader, read_hidden_comment(file.text), state_); });
   }
 
   bool read_cue_file(const BundledFile& file, llvm::function_ref<void(JsonReader&)> read_json) {

@@ -95,6 +95,9 @@ void write_specification_state(const State& state, StateSchemas& schemas, TextSi
   std::string out;
   begin_bundled_file(out, kMetaFile);
   append_cue_file(out, meta_json(state, resources.size()));
+  HiddenRecords hidden;
+  for (const auto& [name, output] : state.outputs) hidden[name] = output.hidden;
+  append_hidden_comment(out, hidden);
   begin_bundled_file(out, kOutputsFile);
   append_indented(out, output_values_json(state), 0);
   out += '\n';
