@@ -42,6 +42,11 @@ bool has_plain_value(std::string_view resource_type, const Value& type) {
   return !type.is_unknown() && !type.equals_raw(Value::string("SecureString"));
 }
 
+bool is_plain_parameter(std::string_view resource_type, const Value& object, std::string_view attribute) {
+  const Value* type = resource_type == "aws_ssm_parameter" && attribute == "value" ? object.find("type") : nullptr;
+  return type != nullptr && has_plain_value(resource_type, *type);
+}
+
 bool names_context(llvm::StringRef name) {
   constexpr std::string_view kWords[] = {"app",  "database",    "dbname",  "domain",   "engine",
                                          "env",  "environment", "host",    "location", "name",

@@ -17,6 +17,8 @@ namespace pravo::passes {
 
 // Schemas call the `value` of every parameter and setting sensitive. `type` is the argument of that name.
 bool has_plain_value(std::string_view resource_type, const Value& type);
+// Whether this attribute of the object is the `value` of an SSM parameter that is no `SecureString`.
+bool is_plain_parameter(std::string_view resource_type, const Value& object, std::string_view attribute);
 // Secrets are often stored beside these, and most other values are computed from them.
 bool names_context(llvm::StringRef name);
 

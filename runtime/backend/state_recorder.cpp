@@ -97,6 +97,10 @@ void StateRecorder::set_protected(const InstanceAddress& where, bool prevent_des
     changed_ |= std::exchange(object->prevent_destroy, prevent_destroy) != prevent_destroy;
 }
 
+void StateRecorder::set_hidden(const InstanceAddress& where, std::string hidden) {
+  if (InstanceObject* object = find(where)) object->hidden = std::move(hidden);
+}
+
 // The object that is replaced makes room under its address until it is destroyed.
 std::string StateRecorder::set_aside(const InstanceAddress& where, bool create_before_destroy) {
   StateInstance* instance = recorded(where);
@@ -169,11 +173,12 @@ unsigned StateRecorder::forget_objects(const Plan& plan, bool destroys_pending) 
 
 // --- the rest
 
-void StateRecorder::set_output(const std::string& name, const Value& value, bool sensitive) {
+void StateRecorder::set_output(const std::string& name, const Value& value, bool sensitive, std::string hidden) {
   Value marked = sensitive ? value.with_marks(MarkSet::Sensitive) : value;
   StateOutput& output = state_.outputs[name];
   changed_ |= output.sensitive != sensitive || !output.value.equals_raw(marked);
-  output = {std::move(marked), sensitive};
+  if (hidden.empty() && output.value.equals_raw(marked)) hidden = output.hidden;
+  output = {std::move(marked), sensitive, std::move(hidden)};
 }
 
 void StateRecorder::clear_results() {

@@ -53,7 +53,9 @@ class StateRecorder {
   unsigned forget_objects(const Plan& plan, bool destroys_pending);
 
   // --- the rest
-  void set_output(const std::string& name, const Value& value, bool sensitive);
+  void set_output(const std::string& name, const Value& value, bool sensitive, std::string hidden);
+  // This alone is no reason to write the state.
+  void set_hidden(const InstanceAddress& where, std::string hidden);
   // Returns whether there was one.
   bool remove_output(const std::string& name) { return state_.outputs.erase(name) > 0; }
   void set_checks(std::vector<CheckRecord> checks) { state_.checks = std::move(checks); }

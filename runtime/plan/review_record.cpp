@@ -45,6 +45,22 @@ std::string PlanFinding::text() const {
   return fmt::format("{}{}{} [{}]", place, place.empty() ? "" : ": ", message, id);
 }
 
+std::string ReviewRecord::hidden_of_object(const std::string& address) const {
+  if (!hidden) return {};
+  const auto found = hidden->find(address);
+  return found == hidden->end() ? std::string(kNothingHidden) : found->second;
+}
+
+std::string ReviewRecord::hidden_of_output(const std::string& name) const {
+  const std::string record = hidden_of_object("output " + name);
+  return record == kNothingHidden ? "" : record;
+}
+
+std::string either_record(const std::string& a, const std::string& b) {
+  if (b == kNothingHidden || a.find(b) != std::string::npos) return a;
+  return a.empty() || a == kNothingHidden ? b : fmt::format("[{},{}]", a, b);
+}
+
 void append_review_record(std::string& out, const ReviewRecord& record) {
   const Redactions& redactions = record.redactions;
   out += fmt::format(R"({{"secrets":{},"old_values":{},"root":)", redactions.secrets, redactions.old_values);
@@ -67,6 +83,13 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
   append_review_list(out, "texts", redactions.texts, [&](const auto& entry) {
     out += format_text_fields({{"of", entry.first}, {"shown", entry.second}});
   });
+  if (record.hidden)
+    append_review_list(out, "hidden", *record.hidden, [&](const auto& entry) {
+      out += format_text_fields({{"of", entry.first}, {"record", entry.second}});
+    });
+  if (!redactions.guesses.empty())
+    append_review_list(out, "guesses", redactions.guesses,
+                       [&](const std::string& name) { append_json_string(out, name, false); });
   if (!record.renames.empty())
     append_review_list(out, "renames", record.renames, [&](const auto& entry) {
       out += format_text_fields({{"from", entry.first}, {"to", entry.second}});
@@ -102,6 +125,14 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
         auto one = read_review_texts(reader);
         redactions.texts.emplace(one["of"], one["shown"]);
       });
+    } else if (key == "hidden") {
+      std::map<std::string, std::string>& hidden = record.hidden.emplace();
+      read_elements(reader, [&] {
+        auto one = read_review_texts(reader);
+        hidden.emplace(one["of"], one["record"]);
+      });
+    } else if (key == "guesses") {
+      read_elements(reader, [&] { redactions.guesses.push_back(read_text(reader)); });
     } else if (key == "renames") {
       read_elements(reader, [&] {
         auto one = read_review_texts(reader);

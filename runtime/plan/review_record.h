@@ -2,7 +2,9 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "ir/diagnostics/diagnostics.h"
@@ -31,16 +33,28 @@ struct Redactions {
   std::vector<std::string> keys;                          // of instances
   uint64_t secrets = 0;                                   // values that are withheld as likely secrets
   uint64_t old_values = 0;                                // and because their origin is unknown
+  std::vector<std::string> guesses;                       // as in SecretFlow
 };
+
+inline constexpr std::string_view kNothingHidden = "{}";
 
 struct ReviewRecord {
   std::string root;  // "./live/app" below the top of a repository, and otherwise the name of its directory
   std::vector<PlanFinding> findings;
   Redactions redactions;
+  // What the apply stores as InstanceObject::hidden, by address or "output NAME", unless nothing is hidden. Nothing in
+  // a plan whose secrets were not traced.
+  std::optional<std::map<std::string, std::string>> hidden;
   bool is_strict = false;
   std::vector<std::string> protected_destroys;  // addresses, which every view puts first
   std::map<std::string, std::string> renames;   // from a destroy to the create of the same object
+
+  std::string hidden_of_object(const std::string& address) const;
+  std::string hidden_of_output(const std::string& name) const;
 };
+
+// The record of an object that may have its old values or its new ones.
+std::string either_record(const std::string& a, const std::string& b);
 
 void append_review_record(std::string& out, const ReviewRecord& record);
 ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes);

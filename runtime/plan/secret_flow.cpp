@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <llvm/ADT/StringExtras.h>
+
 #include "ir/base/trim.h"
 #include "ir/value/json_codec.h"
 #include "passes/analysis/secret_classifier.h"
@@ -17,6 +19,29 @@ Value json_document(std::string_view text) {
   if (!trim(text).starts_with('{') && !trim(text).starts_with('[')) return {};
   Result<Value> document = decode_json(text);
   return document.ok() ? *std::move(document) : Value();
+}
+
+Value with_loose_parts(const Value& compound, llvm::function_ref<Value(const Value&)> part_of) {
+  std::vector<Value> parts;
+  parts.reserve(compound.length());
+  for (const Value& element : compound.elements()) parts.push_back(part_of(element));
+  const bool has_keys = compound.kind() == ValueKind::Object || compound.kind() == ValueKind::Map;
+  return has_keys ? Value::object(compound.keys(), std::move(parts)) : Value::tuple(std::move(parts));
+}
+
+Value parts_of_outline(const Value& outline) {
+  if (outline.is_compound()) return with_loose_parts(outline, parts_of_outline);
+  const std::string text = scalar_text(outline);
+  if (text.find(kWithheldText) == std::string::npos) return outline;
+  if (const Value document = json_document(text); document.is_compound()) {
+    Value parts = parts_of_outline(document);
+    // Without a mark, the secret is in a key.
+    if (any(parts.deep_marks())) return parts;
+  }
+  if (text.find('\n') == std::string::npos) return outline.with_marks(MarkSet::Sensitive);
+  std::vector<Value> lines;
+  for (const llvm::StringRef line : llvm::split(text, "\n")) lines.push_back(parts_of_outline(Value::string(line)));
+  return Value::tuple(std::move(lines));
 }
 
 std::string without_secret_parts(std::string_view text) {

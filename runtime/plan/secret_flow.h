@@ -5,6 +5,8 @@
 #include <set>
 #include <string>
 
+#include <llvm/ADT/STLFunctionalExtras.h>
+
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/value/value.h"
 
@@ -18,7 +20,6 @@ inline constexpr std::string_view kDecodedLine = "(decoded)\n";
 
 struct SecretFlow {
   TextSet secrets;   // the strings and numbers that are secrets, or are computed from one
-  TextSet former;    // outputs of other states at the last apply, unless they are known to be public
   TextSet released;  // by `nonsensitive`
   TextSet keys;      // of instances that a secret may have named
   // For some of `secrets`: what the same template or encoding gives with kWithheldText for each secret operand.
@@ -26,16 +27,19 @@ struct SecretFlow {
   // By address, the arguments of an instance or the value of an output, as objects and tuples whose secret parts are
   // marked. A document with an outline is split into its parts.
   std::map<std::string, Value> configs;
-  TextSet trusted_readers;         // blocks that read another state, which has given them no secret
-  bool has_other_readers = false;  // at the last apply
-  bool has_secret_inputs = false;  // root variables, files and attributes that are not declared sensitive
-  Diagnostics failures;            // of expressions, worded without the secrets
+  TextSet guesses;        // the names of the variables, keys and files that were taken for secrets
+  bool is_traced = true;  // false for a plan of an earlier release, in which only copies can be sought
+  Diagnostics failures;   // of expressions, worded without the secrets
 };
 
 // Of a string or a number; empty for other values.
 std::string scalar_text(const Value& value);
 // Null unless the text is a JSON object or array.
 Value json_document(std::string_view text);
+// Objects and tuples take parts of any type, and leave the marks on them.
+Value with_loose_parts(const Value& compound, llvm::function_ref<Value(const Value&)> part_of);
+// Splits the documents with kWithheldText into their parts and lines, and marks those that have it.
+Value parts_of_outline(const Value& outline);
 // With kWithheldText for each of passes::secret_parts().
 std::string without_secret_parts(std::string_view text);
 

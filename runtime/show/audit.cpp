@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "ir/value/json_codec.h"
+#include "passes/analysis/secret_uses.h"
 #include "runtime/plan/rules.h"
 #include "runtime/state/registry_schemas.h"
 
@@ -79,7 +80,9 @@ class Auditor {
       found.write_only = block == nullptr ? "" : write_only_twin(*block, path);
       if (address.resource.mode != ResourceMode::Action)
         found.ephemeral = ephemeral_twin(provider, address.resource.type);
-      add(found, secret);
+      const bool is_plain =
+          path.size() == 1 && passes::is_plain_parameter(address.resource.type, value, path.front().name);
+      add(found, is_plain ? Value() : secret);
     });
     all_.push_back({found.address, found.resource, value});
   }

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
 
 #include "ir/program/address_syntax.h"
+#include "ir/value/json_codec.h"
 #include "runtime/show/audit.h"
 #include "runtime/show/value_redactor.h"
 
@@ -20,67 +22,127 @@ std::string redaction_key(const Plan& plan, const ActionInvocation& invocation) 
   return fmt::format("invocation {}", &invocation - plan.invocations.data());
 }
 
-// The state records the dependencies of each object, also the indirect ones.
-bool may_hold_remote_secret(const Plan& plan, const SecretFlow& flow, const InstanceChange& change) {
-  const InstanceObject* record = prior_object(plan, change);
-  if (record == nullptr) return flow.has_other_readers;
-  return record->dependencies && std::ranges::any_of(*record->dependencies, [&](const Str& address) {
-           return address.view().find("data.terraform_remote_state.") != std::string_view::npos &&
-                  !flow.trusted_readers.contains(address.view());
-         });
-}
+// In a record, beside the attributes: the positions of the secret ones among instance_keys().
+constexpr std::string_view kKeysMember = "[keys]";
 
-std::map<std::string, ValueRedactor::Change> published_changes(const Plan& plan, const SecretFlow& flow) {
-  std::map<std::string, ValueRedactor::Change> out;
-  const auto config_of = [&](const std::string& address) {
-    const auto found = flow.configs.find(address);
-    return found == flow.configs.end() ? Value() : found->second;
-  };
-  for (const bool is_drift : {false, true})
-    for (const InstanceChange& change : is_drift ? plan.drift : plan.changes)
-      if (change.is_news())
-        out[redaction_key(change, is_drift)] = {change.before,
-                                                change.after,
-                                                config_of(change.address.to_string()),
-                                                change.address.resource.type,
-                                                change.address.resource.name,
-                                                may_hold_remote_secret(plan, flow, change),
-                                                is_drift};
-  for (const ActionInvocation& invocation : plan.invocations)
-    out[redaction_key(plan, invocation)] = {{}, invocation.config, config_of(invocation.address.to_string())};
-  for (const OutputChange& change : plan.outputs) {
-    const auto named = [&](const Value& value) { return Value::object({{Str(change.name), value}}); };
-    if (!change.sensitive && change.action != Action::NoOp)
-      out[redaction_key(change)] = {.before = named(change.before),
-                                    .after = named(change.after),
-                                    .config = named(config_of(plan.addresses().named(NameKind::Output, change.name))),
-                                    .is_doubted = flow.has_other_readers};
-  }
+std::vector<std::string_view> instance_keys(const InstanceAddress& address) {
+  std::vector<std::string_view> out{address.key.text};
+  for (const ModulePath::Step& step : llvm::reverse(address.resource.module->steps())) out.push_back(step.key.text);
   return out;
 }
 
-std::vector<std::string> secret_instance_keys(const Plan& plan, const PlanSecrets& secrets) {
-  TextSet keys = secrets.flow.keys;
-  const auto add = [&](const InstanceAddress& address, bool is_configured) {
-    const auto judge = [&](std::string_view key) {
-      const bool is_likely = is_configured ? secrets.flow.secrets.contains(key) && !passes::is_identifier_text(key)
-                                           : secrets.likely.find(key) != nullptr;
-      if (is_likely || secrets.declared.find(key) != nullptr) keys.emplace(key);
-    };
-    judge(address.key.text);
-    for (const ModulePath::Step& step : address.resource.module->steps()) judge(step.key.text);
-  };
-  for (const InstanceChange& change : plan.drift)
-    add(change.address, secrets.flow.configs.contains(change.address.to_string()));
-  for (const InstanceChange& change : plan.changes) {
-    add(change.address, !change.after.is_null());
-    if (const auto earlier =
-            change.has_moved() ? plan.addresses().parse_instance(change.previous_address) : std::nullopt)
-      add(*earlier, false);
+// Redacts the changes of a plan, and notes for its apply what was hidden.
+class PlanRedactor {
+ public:
+  PlanRedactor(Plan& plan, SecretFlow& flow, bool is_published, SecretCopies known = {})
+      : plan_(plan),
+        flow_(flow),
+        is_published_(is_published),
+        hidden_(plan.review.hidden.emplace()),
+        secrets_{flow, std::move(known)} {
+    for (const std::string& text : flow.secrets)
+      if (!flow.outlines.contains(text) && !flow.released.contains(text)) secrets_.copies.add(Value::string(text));
   }
-  keys.erase("");
-  return {keys.begin(), keys.end()};
-}
+
+  void run() {
+    for (const InstanceChange& change : plan_.changes) add_object(change, false);
+    for (const OutputChange& change : plan_.outputs) add_output(change);
+    if (!is_published_) return;
+    for (const InstanceChange& change : plan_.drift) add_object(change, true);
+    for (const ActionInvocation& invocation : plan_.invocations)
+      add(redaction_key(plan_, invocation), {{}, invocation.config, config_of(invocation.address.to_string())}, true);
+    flow_.keys.erase("");
+    plan_.review.redactions.keys.assign(flow_.keys.begin(), flow_.keys.end());
+    // Providers and policies may quote an old value.
+    flow_.secrets.merge(old_secrets_);
+  }
+
+ private:
+  using Attributes = std::vector<std::pair<Str, Value>>;
+
+  Value config_of(const std::string& address) const {
+    const auto found = flow_.configs.find(address);
+    return found == flow_.configs.end() ? Value() : found->second;
+  }
+
+  Attributes add(const std::string& key, const ValueRedactor::Change& change, bool is_news) {
+    const bool is_shown = is_news && is_published_;
+    // An object that is imported, or that another program has written, may hold a copy.
+    const bool may_hold_copy = change.record.is_null() && !change.before.is_null() && !secrets_.copies.empty();
+    if (!is_shown && !may_hold_copy && !any(change.config.deep_marks() | change.record.deep_marks())) return {};
+    ValueRedactor redactor(secrets_, change);
+    std::pair<Value, Value> shown = redactor.redact();
+    if (is_shown && (shown.first.bits() != change.before.bits() || shown.second.bits() != change.after.bits())) {
+      Redactions& out = plan_.review.redactions;
+      out.values[key] = std::move(shown);
+      out.secrets += redactor.withheld() - redactor.withheld_in_doubt();
+      out.old_values += redactor.withheld_in_doubt();
+    }
+    old_secrets_.insert(redactor.old_secrets().begin(), redactor.old_secrets().end());
+    return change.is_drift ? Attributes() : redactor.record();
+  }
+
+  void keep(const std::string& key, Attributes record) {
+    if (record.empty()) return;
+    const Result<std::string> text = encode_json(Value::object(std::move(record)));
+    hidden_[key] = text.ok() ? *text : "";
+  }
+
+  void add_object(const InstanceChange& change, bool is_drift) {
+    const InstanceObject* prior = prior_object(plan_, change);
+    const std::string_view stored = prior == nullptr ? std::string_view() : prior->hidden;
+    if (!(is_published_ && change.is_news()) && flow_.configs.empty() && stored.size() <= kNothingHidden.size()) return;
+    const std::string address = change.address.to_string();
+    const Value old = parts_of_outline(json_document(stored));
+    Attributes record = add(redaction_key(change, is_drift),
+                            {change.before, change.after, config_of(address), old, change.address.resource.type,
+                             change.address.resource.name, is_drift},
+                            change.is_news());
+    const bool is_configured = is_drift ? flow_.configs.contains(address) : !change.after.is_null();
+    if (const auto earlier =
+            change.has_moved() ? plan_.addresses().parse_instance(change.previous_address) : std::nullopt)
+      add_old_keys(*earlier, old);
+    if (!is_configured) return add_old_keys(change.address, old);
+    std::vector<Value> positions;
+    for (int64_t position = 0; const std::string_view key : instance_keys(change.address)) {
+      if (flow_.secrets.contains(key) && !passes::is_identifier_text(key)) flow_.keys.emplace(key);
+      if (!key.empty() && flow_.keys.contains(key)) positions.push_back(Value::number(position));
+      ++position;
+    }
+    if (!positions.empty()) record.emplace_back(Str(kKeysMember), Value::tuple(std::move(positions)));
+    if (!is_drift) keep(address, std::move(record));
+  }
+
+  void add_old_keys(const InstanceAddress& address, const Value& record) {
+    const Value* positions = record.kind() == ValueKind::Object ? record.find(kKeysMember) : nullptr;
+    const std::vector<std::string_view> keys = instance_keys(address);
+    for (size_t i = 0; i < keys.size(); ++i) {
+      const bool was_hidden = positions != nullptr && positions->is_compound() &&
+                              std::ranges::count(positions->elements(), std::to_string(i), scalar_text) > 0;
+      if (was_hidden || (record.kind() != ValueKind::Object && secrets_.copies.find(keys[i]) != nullptr))
+        flow_.keys.emplace(keys[i]);
+    }
+  }
+
+  void add_output(const OutputChange& change) {
+    if (change.sensitive) return;
+    const auto named = [&](const Value& value) { return Value::object({{Str(change.name), value}}); };
+    const auto prior = plan_.prior.outputs.find(change.name);
+    const Value old =
+        prior == plan_.prior.outputs.end() ? Value() : parts_of_outline(json_document(prior->second.hidden));
+    const Value config = config_of(plan_.addresses().named(NameKind::Output, change.name));
+    keep(redaction_key(change),
+         add(redaction_key(change), {named(change.before), named(change.after), named(config), old},
+             change.action != Action::NoOp));
+  }
+
+  Plan& plan_;
+  SecretFlow& flow_;
+  const bool is_published_;
+  std::map<std::string, std::string>& hidden_;
+  PlanSecrets secrets_;
+  TextSet old_secrets_;
+};
 
 template <class AnyPlan, class Visit>
 void for_each_plan_message(AnyPlan& plan, const Visit& visit) {
@@ -95,9 +157,8 @@ void for_each_plan_message(AnyPlan& plan, const Visit& visit) {
 MessageRedactor::MessageRedactor(const SecretFlow& flow, std::vector<std::string> keys)
     : flow_(flow), keys_(std::move(keys)) {
   std::vector<Str> texts;
-  for (const TextSet* set : {&flow.secrets, &flow.former})
-    for (const std::string& text : *set)
-      if (!flow.outlines.contains(text) && !flow.released.contains(text)) texts.emplace_back(text);
+  for (const std::string& text : flow.secrets)
+    if (!flow.outlines.contains(text) && !flow.released.contains(text)) texts.emplace_back(text);
   filter_.add(texts);
 }
 
@@ -121,37 +182,28 @@ Diagnostic MessageRedactor::shown(Diagnostic d) const {
   return d;
 }
 
-Redactions find_redactions(const Plan& plan, const SecretFlow& flow, provider::Registry& providers) {
-  PlanSecrets secrets{flow, declared_secrets(plan, providers)};
-  for (const TextSet* set : {&flow.secrets, &flow.former})
-    for (const std::string& text : *set)
-      if (!flow.outlines.contains(text) && !flow.released.contains(text)) secrets.likely.add(Value::string(text));
-  const auto changes = published_changes(plan, flow);
-  // The earlier value of one secret argument may have copies in any other change.
-  for (const auto& [key, change] : changes)
-    if (any(change.config.deep_marks()) && !change.before.is_null()) ValueRedactor(secrets, change).redact();
-  Redactions out;
+void record_hidden_parts(Plan& plan, SecretFlow& flow) { PlanRedactor(plan, flow, /*is_published=*/false).run(); }
+
+void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers) {
+  PlanRedactor(plan, flow, /*is_published=*/true, flow.is_traced ? SecretCopies() : declared_secrets(plan, providers))
+      .run();
+  Redactions& out = plan.review.redactions;
   out.is_present = true;
-  for (const auto& [key, change] : changes) {
-    ValueRedactor redactor(secrets, change);
-    redactor.redact();
-    if (redactor.withheld() == 0) continue;
-    out.values[key] = redactor.redact();
-    out.secrets += redactor.withheld() - redactor.withheld_in_doubt();
-    out.old_values += redactor.withheld_in_doubt();
-  }
-  out.keys = secret_instance_keys(plan, secrets);
-  const MessageRedactor messages(flow, out.keys);
+  // Most plans have no such text.
+  std::unique_ptr<const SecretCopies> declared;
+  std::unique_ptr<const MessageRedactor> messages;
   const auto add_text = [&](const std::string& text, std::string_view address) {
+    if (!declared) declared = std::make_unique<SecretCopies>(declared_secrets(plan, providers));
+    if (!messages) messages = std::make_unique<MessageRedactor>(flow, out.keys);
     std::string shown =
-        secrets.declared.find(text) != nullptr ? std::string(SecretFilter::kShown) : messages.shown(text, address);
+        declared->find(text) != nullptr ? std::string(SecretFilter::kShown) : messages->shown(text, address);
     if (shown != text) out.texts.emplace(text, std::move(shown));
   };
   for_each_plan_message(plan, add_text);
   for (const InstanceChange& change : plan.changes)
     if (change.is_import()) add_text(change.import.text(), {});
   out.secrets += out.keys.size() + out.texts.size();
-  return out;
+  if (out.secrets > 0) out.guesses.assign(flow.guesses.begin(), flow.guesses.end());
 }
 
 InstanceChange as_published(const Plan& plan, InstanceChange change, bool is_drift) {

@@ -22,7 +22,10 @@ class MessageRedactor {
   SecretFilter filter_{SecretFilter::Sizes{.whole = 4, .piece = 7}};
 };
 
-Redactions find_redactions(const Plan& plan, const SecretFlow& flow, provider::Registry& providers);
+// Fills in ReviewRecord::hidden, for a plan that is only applied.
+void record_hidden_parts(Plan& plan, SecretFlow& flow);
+// Also ReviewRecord::redactions. The flow gets the old secrets.
+void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers);
 
 // These apply them.
 InstanceChange as_published(const Plan& plan, InstanceChange change, bool is_drift);

@@ -5,13 +5,13 @@
 #include <fmt/format.h>
 #include <llvm/ADT/StringExtras.h>
 
-#include "ir/base/encoding.h"
 #include "ir/base/trim.h"
-#include "ir/base/unicode.h"
 #include "ir/value/json_codec.h"
 #include "ir/value/with_elements.h"
+#include "passes/analysis/secret_uses.h"
+#include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
-#include "runtime/show/old_texts.h"
+#include "runtime/show/text_parts.h"
 
 namespace pravo::runtime {
 
@@ -37,7 +37,6 @@ void add_flattened(const Value& value, std::vector<const Value*>& out) {
 }
 
 bool is_secret_argument(const Value* given) { return any(given->marks()); }
-bool is_keyed_argument(const Value* given) { return is_keyed(*given); }
 
 // With the rest of a template in view, its digest lets anyone try passwords.
 bool is_digest_attribute(llvm::StringRef name, const Value& value) {
@@ -47,11 +46,36 @@ bool is_digest_attribute(llvm::StringRef name, const Value& value) {
          (name == "id" && text.size() >= kSha1 && llvm::all_of(text, llvm::isHexDigit));
 }
 
+// What tells a reviewer which object it is.
+bool identifies_object(std::string_view attribute) {
+  return attribute == "id" || attribute == "arn" || attribute == "bucket" || attribute == "identifier" ||
+         attribute.ends_with("name") || attribute.starts_with("tags") || attribute.ends_with("labels");
+}
+
+// Anything but a single word or an id.
+bool is_free_text(std::string_view text) {
+  constexpr size_t kLongestWord = 40;
+  return (text.size() > kLongestWord || text.find_first_of(" \t\n=:") != std::string_view::npos) &&
+         !passes::is_identifier_text(text);
+}
+
+Value as_recorded(const Value& shown) {
+  if (any(shown.marks())) return Value::string(kWithheldText);
+  return shown.is_compound() ? with_loose_parts(shown, as_recorded) : shown.is_known() ? shown : Value();
+}
+
 }  // namespace
 
-ValueRedactor::ValueRedactor(PlanSecrets& secrets, Change change) : secrets_(secrets), change_(std::move(change)) {
-  add_unmarked_texts(change_.config, public_);
+ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
+    : secrets_(secrets),
+      change_(std::move(change)),
+      has_secrets_(any(change_.config.deep_marks() | change_.record.deep_marks())) {
+  add_unmarked_texts(change_.config, configured_);
   if (!change_.is_drift && !change_.before.is_null()) add_unmarked_texts(change_.after, kept_);
+  for (const Value* side : {&change_.before, &change_.after})
+    for (size_t i = 0; any(side->deep_marks()) && is_keyed(*side) && i < side->length(); ++i)
+      if (!passes::is_plain_parameter(change_.type, *side, side->key(i)))
+        for (const Str& text : secret_texts({&side->element(i), 1})) own_.add(Value::string(text.view()));
 }
 
 std::pair<Value, Value> ValueRedactor::redact() {
@@ -59,48 +83,70 @@ std::pair<Value, Value> ValueRedactor::redact() {
   return {std::move(before), object(change_.after, change_.is_drift)};
 }
 
-ValueRedactor::Place ValueRedactor::at_key(const Place& outer, std::string_view key) {
+std::vector<std::pair<Str, Value>> ValueRedactor::record() {
+  std::vector<std::pair<Str, Value>> out;
+  if (change_.after.kind() != ValueKind::Object || (numbers_.empty() && !has_secrets_)) return out;
+  is_recording_ = true;
+  const Value shown = object(change_.after, false);
+  for (size_t i = 0; i < shown.length(); ++i)
+    if (shown.element(i).bits() != change_.after.element(i).bits())
+      out.emplace_back(shown.key(i), as_recorded(shown.element(i)));
+  return out;
+}
+
+ValueRedactor::Place ValueRedactor::at_key(const Place& outer, std::string_view key) const {
   Place inner{{}, outer.suspicion, outer.is_old, outer.is_doubted, outer.in_document};
   for (const Value* given : outer.given)
     if (const Value* member = is_keyed(*given) ? given->find(key) : is_secret_argument(given) ? given : nullptr)
       add_flattened(*member, inner.given);
   // A secret may have had this key before a rename.
-  inner.is_doubted |= !outer.given.empty() && inner.given.empty();
+  inner.is_doubted |= change_.record.is_null() && !outer.given.empty() && inner.given.empty();
   if (std::ranges::none_of(inner.given, [](const Value* one) { return any(one->deep_marks()); })) inner.given.clear();
   return inner;
 }
 
 Value ValueRedactor::object(const Value& value, bool is_old) {
   if (value.kind() != ValueKind::Object) return value;
-  const Place whole{.given = {&change_.config}, .is_old = is_old};
-  std::vector<Value> attributes;
-  attributes.reserve(value.length());
-  for (size_t i = 0; i < value.length(); ++i) {
-    const std::string_view name = value.key(i).view();
-    const Value* planned = is_keyed(change_.after) ? change_.after.find(name) : nullptr;
-    const bool is_removed = change_.config.is_null() || (planned != nullptr && planned->is_null());
-    Place place = at_key(whole, name);
-    place.suspicion = name == "value" ? passes::suspicion_of_element(value, i, passes::Suspicion::None)
-                                      : passes::suspicion_of_attribute(change_.type, change_.label, name);
-    if (any(change_.config.deep_marks()) && is_digest_attribute(name, value.element(i)))
-      place.suspicion = passes::Suspicion::Token;
-    place.is_doubted = name != "id" && (change_.is_doubted || (is_removed && secrets_.flow.has_secret_inputs));
-    const Value* earlier = is_keyed(change_.before) ? change_.before.find(name) : nullptr;
-    unrotated_.clear();
-    if (!place.given.empty() && !place.is_doubted && !change_.is_drift && earlier != nullptr && planned != nullptr)
-      unrotated_ = unrotated_secrets(*earlier, *planned, secrets_.flow, public_);
-    attributes.push_back(part(value.element(i), place));
-  }
-  return with_elements(value, std::move(attributes));
+  Place whole{.is_old = is_old};
+  add_flattened(is_old && !change_.record.is_null() ? change_.record : change_.config, whole.given);
+  std::vector<Value> attributes(value.length());
+  // The secret arguments come first, since the other attributes may repeat them.
+  for (const bool is_secret : {true, false})
+    for (size_t i = 0; i < value.length(); ++i)
+      if (Place place = at_key(whole, value.key(i)); place.given.empty() != is_secret)
+        attributes[i] = attribute(value, i, std::move(place));
+  return std::ranges::equal(attributes, value.elements(), {}, &Value::bits, &Value::bits)
+             ? value
+             : with_elements(value, std::move(attributes));
+}
+
+Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
+  const std::string_view name = object.key(index).view();
+  place.suspicion = name == "value" ? passes::suspicion_of_element(object, index, passes::Suspicion::None)
+                                    : passes::suspicion_of_attribute(change_.type, change_.label, name);
+  if (has_secrets_ && is_digest_attribute(name, object.element(index))) place.suspicion = passes::Suspicion::Token;
+  const bool is_blind_destroy = change_.record.is_null() && change_.after.is_null() && !change_.type.empty();
+  place.is_doubted = is_blind_destroy ? !identifies_object(name) : change_.is_foreign && passes::names_script(name);
+  beside_.clear();
+  for (const Value* given : place.given) add_unmarked_texts(*given, beside_);
+  if (const Value* argument = is_keyed(change_.config) ? change_.config.find(name) : nullptr;
+      argument != nullptr && place.is_old && !place.given.empty())
+    add_unmarked_texts(*argument, beside_);
+  return part(object.element(index), place);
+}
+
+bool ValueRedactor::has_secret_keys(const Value& value, const Place& place) const {
+  const bool may_be_secret = std::ranges::any_of(place.given, is_secret_argument);
+  return is_keyed(value) && std::ranges::any_of(value.keys().all(), [&](const Str& key) {
+           return !is_public(key, place) && (may_be_secret || is_copy(key));
+         });
 }
 
 Value ValueRedactor::part(const Value& value, const Place& place) {
   if (any(value.marks())) return value;
+  if (value.is_unknown() && is_recording_ && !place.given.empty()) return value.with_marks(MarkSet::Sensitive);
   if (!value.is_compound()) return scalar(value, place);
-  if (is_keyed(value) && value.length() > 0 &&
-      ((!place.given.empty() && std::ranges::none_of(place.given, is_keyed_argument)) ||
-       std::ranges::any_of(value.keys().all(), [&](const Str& key) { return is_copy(std::string(key.view())); })))
-    return withhold(value, place);
+  if (has_secret_keys(value, place)) return withhold(value, place);
   std::vector<Value> parts;
   parts.reserve(value.length());
   for (size_t i = 0; i < value.length(); ++i) {
@@ -108,113 +154,95 @@ Value ValueRedactor::part(const Value& value, const Place& place) {
     inner.suspicion = passes::suspicion_of_element(value, i, place.suspicion);
     parts.push_back(part(value.element(i), inner));
   }
-  return std::ranges::equal(parts, value.elements(), {}, &Value::bits, &Value::bits)
-             ? value
-             : with_elements(value, std::move(parts));
+  if (std::ranges::equal(parts, value.elements(), {}, &Value::bits, &Value::bits)) return value;
+  // A set would take the mark of one element as a whole.
+  return is_recording_ && !is_keyed(value) ? Value::tuple(std::move(parts))
+         : is_recording_                   ? Value::object(value.keys(), std::move(parts))
+                                           : with_elements(value, std::move(parts));
 }
 
-bool ValueRedactor::is_copy(const std::string& text) const {
-  return secrets_.declared.find(text) != nullptr || (!public_.contains(text) && secrets_.likely.find(text) != nullptr);
+bool ValueRedactor::is_public(std::string_view text, const Place& place) const {
+  return place.given.empty() ? configured_.contains(text)
+                             : beside_.contains(text) && !secrets_.flow.secrets.contains(text);
+}
+
+bool ValueRedactor::is_copy(std::string_view text) const {
+  return outlines_.contains(text) || own_.find(text) != nullptr ||
+         ((has_secrets_ || !secrets_.flow.is_traced || (change_.record.is_null() && !change_.before.is_null())) &&
+          secrets_.copies.find(text) != nullptr);
 }
 
 Value ValueRedactor::scalar(const Value& value, Place place) {
   const std::string text = scalar_text(value);
-  if (trim(text).empty()) return value;
-  if (secrets_.declared.find(text) != nullptr) return withhold(value, place);
-  if (secrets_.flow.released.contains(text)) return value;
+  if (trim(text).empty() || secrets_.flow.released.contains(text)) return value;
   if (passes::is_named_secret(value, place.suspicion)) return withhold(value, place);
-  if (const std::string decoded = decoded_text(text);
-      !decoded.empty() && ((!place.given.empty() && !public_.contains(text)) || !passes::secret_parts(decoded).empty()))
-    return decoded.find('\n') == std::string::npos || value.kind() != ValueKind::String
-               ? withhold(value, place)
-               : scalar(Value::string(std::string(kDecodedLine) + decoded), place);
-  const bool is_public = public_.contains(text) && (place.given.empty() || !secrets_.flow.secrets.contains(text));
-  place.is_old &= !is_public && !kept_.contains(text);
-  if (place.is_old && change_.is_foreign && is_free_text(text)) return withhold(value, place);
-  if (std::optional<Value> parts = document(text, place))
+  const bool is_given = is_public(text, place);
+  if (const std::string decoded = value.kind() == ValueKind::String ? decoded_text(text) : ""; !decoded.empty()) {
+    if (decoded.find('\n') != std::string::npos) {
+      const Value script = Value::string(std::string(kDecodedLine) + decoded);
+      if (is_given) add_unmarked_texts(script, place.given.empty() ? configured_ : beside_);
+      const Value shown = scalar(script, place);
+      return is_recording_ && shown.equals_raw(script) ? value : shown;
+    }
+    if (!passes::secret_parts(decoded).empty()) return withhold(value, place);
+  }
+  if (place.given.empty()) place.is_old &= !is_given && !kept_.contains(text);
+  if (place.is_old && !is_given && change_.is_foreign && is_free_text(text)) return withhold(value, place);
+  if (const auto known = outlines_.find(text); known != outlines_.end() && !is_given)
+    return withhold(value, place, std::string(known->second));
+  if (std::optional<Value> parts = document(text, place)) {
+    if (parts->as_string() != text) return *parts;
     // A secret may span several parts.
-    if (parts->as_string() != text || !is_copy(text)) return *parts;
+    return is_given || own_.find(text) == nullptr ? value : withhold(value, place);
+  }
+  if (!is_given) return place.given.empty() ? outside_secret_places(value, place) : in_secret_place(value, place);
   const std::string by_shape = without_secret_parts(text);
-  if (is_public) return by_shape == text ? value : withhold(value, place, by_shape);
-  if (!place.given.empty() || numbers_.contains(text) || is_copy(text)) return in_secret_place(value, place);
-  if (by_shape != text) return withhold(value, place);
-  return place.is_old && value.kind() == ValueKind::String ? untraced(value, place) : value;
+  return by_shape == text ? value : withhold(value, place, by_shape);
 }
 
-// A value where the configuration has a secret, or a copy of one.
+// The longest outline that fits says what may be shown.
 Value ValueRedactor::in_secret_place(const Value& value, const Place& place) {
   const std::string text = scalar_text(value);
-  if (!unrotated_.empty() && value.kind() == ValueKind::String)
-    if (std::optional<Value> shown = around_unrotated(text, place)) return *shown;
-  if (place.is_old && !place.given.empty()) {
-    if (std::ranges::all_of(place.given, is_secret_argument))
-      secrets_.likely.add(value);
-    else if (is_edit_of_any(text, public_) && passes::secret_parts(text).empty() && !is_copy(text))
-      return value;
-  }
-  const auto outline = secrets_.flow.outlines.find(text);
-  return outline == secrets_.flow.outlines.end() ? withhold(value, place) : withhold(value, place, outline->second);
+  std::string_view outline = kWithheldText;
+  for (const Value* given : place.given)
+    if (given->kind() == ValueKind::String && given->as_string().size() > outline.size() &&
+        parts_in_outline(text, given->as_string()))
+      outline = given->as_string();
+  return withhold(value, place, outline);
 }
 
-// The text with the number of each unchanged secret in its place, unless the rest is in doubt.
-std::optional<Value> ValueRedactor::around_unrotated(const std::string& text, const Place& place) {
-  const auto replaced = [&](llvm::function_ref<std::string(const std::string&)> shown) {
-    std::string out = text;
-    for (const std::string& secret : unrotated_) {
-      llvm::SmallVector<llvm::StringRef> pieces;
-      llvm::StringRef(out).split(pieces, secret);
-      if (pieces.size() > 1) out = llvm::join(pieces, shown(secret));
-    }
-    return out;
-  };
-  const std::string rest = replaced([](const std::string&) { return std::string(kWithheldText); });
-  const auto outline = secrets_.flow.outlines.find(text);
-  const bool is_part_of_secret =
-      std::ranges::any_of(unrotated_, [&](llvm::StringRef secret) { return secret.contains(text); });
-  const bool is_public = outline != secrets_.flow.outlines.end()
-                             ? outline->second == rest
-                             : place.is_old && !is_part_of_secret && !secrets_.flow.secrets.contains(text) &&
-                                   !is_copy(rest) && without_secret_parts(rest) == rest &&
-                                   loses_only_plain_words(rest, kept_, true);
-  if (!is_public) return std::nullopt;
-  return Value::string(
-      replaced([&](const std::string& secret) { return scalar_text(withhold(Value::string(secret), place)); }));
-}
-
-// An old string of which the configuration tells nothing.
-Value ValueRedactor::untraced(const Value& value, const Place& place) {
-  const std::string_view text = value.as_string();
-  if (passes::is_identifier_text(trim(text)) || is_edit_of_any(text, public_)) return value;
-  const bool may_be_secret = place.suspicion != passes::Suspicion::Setting || change_.is_foreign;
-  if (may_be_secret && passes::has_random_word(text)) return withhold(value, place);
-  if (!place.is_doubted && (!may_be_secret || loses_only_plain_words(text, kept_, secrets_.flow.has_secret_inputs)))
-    return value;
-  ++in_doubt_;
+// A text that the configuration does not give: an old one, or one that a provider has computed.
+Value ValueRedactor::outside_secret_places(const Value& value, const Place& place) {
+  const std::string text = scalar_text(value);
+  if (is_copy(text) || !passes::secret_parts(text).empty()) return withhold(value, place);
+  if (!place.is_old || value.kind() != ValueKind::String || passes::is_identifier_text(trim(text))) return value;
+  // Somebody may have entered it by hand since the last apply.
+  if ((place.suspicion != passes::Suspicion::Setting || change_.is_foreign) && passes::has_random_word(text))
+    return withhold(value, place);
+  if (!place.is_doubted) return value;
+  in_doubt_ += numbers_.contains(text) ? 0 : 1;
   return withhold(value, place);
 }
 
 // JSON and text of several lines, part by part. Nothing if the text has no parts that could be shown.
 std::optional<Value> ValueRedactor::document(const std::string& text, Place place) {
+  const auto is_blank = [](const Value* given) { return scalar_text(*given) == kWithheldText; };
+  if ((!place.given.empty() && std::ranges::all_of(place.given, is_blank)) || (place.is_old && place.is_doubted))
+    return std::nullopt;
   if (const Value json = json_document(text); json.is_compound()) {
-    if (!place.given.empty() && std::ranges::none_of(place.given, is_keyed_argument)) return std::nullopt;
     place.in_document = true;
     const Value shown = part(json, place);
     if (shown.bits() == json.bits()) return Value::string(text);
     const Result<std::string> encoded = encode_json(shown);
-    return encoded.ok() && shown.is_compound() ? std::optional(Value::string(*encoded)) : std::nullopt;
+    return Value::string(encoded.ok() && shown.is_compound() ? *encoded : placeholder(text, place));
   }
-  if (text.find('\n') == std::string::npos) return std::nullopt;
-  llvm::SmallVector<llvm::StringRef> lines;
-  llvm::StringRef(text).split(lines, '\n');
-  const auto is_given = [&](llvm::StringRef line) {
-    return !line.trim().empty() &&
-           (public_.contains(std::string_view(line)) || secrets_.flow.outlines.contains(std::string_view(line)));
-  };
-  if ((!place.given.empty() || numbers_.contains(text) || is_copy(text)) && std::ranges::none_of(lines, is_given))
+  // A secret of several lines may be recognized only as a whole.
+  if (text.find('\n') == std::string::npos ||
+      (!is_public(text, place) && secrets_.flow.secrets.contains(text) && !secrets_.flow.outlines.contains(text)))
     return std::nullopt;
   const std::vector<std::string_view> shapes = passes::secret_parts(text);
   std::string out;
-  for (const llvm::StringRef line : lines) {
+  for (const llvm::StringRef line : llvm::split(text, "\n")) {
     // Only the lines around it show that a line belongs to a private key.
     const bool is_inside = !line.trim().empty() && std::ranges::any_of(shapes, [&](llvm::StringRef shape) {
       return shape.begin() < line.end() && line.begin() < shape.end();
@@ -226,14 +254,35 @@ std::optional<Value> ValueRedactor::document(const std::string& text, Place plac
   return Value::string(out);
 }
 
-Value ValueRedactor::withhold(const Value& value, const Place& place, std::string outline) {
-  const std::string identity = value.is_compound() ? fmt::format("\n{}", value.hash()) : scalar_text(value);
-  const size_t number = numbers_.try_emplace(identity, numbers_.size() + 1).first->second;
+std::string ValueRedactor::placeholder(std::string_view secret, const Place& place) {
+  if (is_recording_) return std::string(kWithheldText);
+  const auto [entry, is_new] = numbers_.try_emplace(std::string(secret), numbers_.size() + 1);
+  if (is_new && !place.given.empty()) own_.add(Value::string(secret));
+  if (place.is_old && !place.given.empty() && !change_.record.is_null()) old_secrets_.emplace(secret);
+  return fmt::format("(withheld {})", entry->second);
+}
+
+Value ValueRedactor::withhold(const Value& value, const Place& place, std::string_view outline) {
+  const std::string text = value.is_compound() ? std::to_string(value.hash()) : scalar_text(value);
+  if (!place.given.empty())
+    value.walk([&](std::span<const PathStep>, const Value& part) {
+      outlines_.try_emplace(scalar_text(part), outline);
+      return true;
+    });
+  const std::vector<std::string_view> parts =
+      parts_in_outline(text, outline).value_or(std::vector<std::string_view>{text});
+  std::string shown;
+  size_t done = 0;
+  for (const std::string_view secret : parts) {
+    const auto start = static_cast<size_t>(secret.data() - text.data());
+    shown.append(text, done, start - done).append(placeholder(secret, place));
+    done = start + secret.size();
+  }
+  shown.append(text, done);
   // Its neighbours in a collection must keep its type.
   if (value.kind() != ValueKind::String && !place.in_document) return value.with_marks(MarkSet::Sensitive);
-  if (identity.ends_with('\n') && !outline.ends_with('\n')) outline += '\n';
-  return Value::string(
-      outline.replace(outline.find(kWithheldText), kWithheldText.size(), fmt::format("(withheld {})", number)));
+  if (text.ends_with('\n') && !shown.ends_with('\n') && !is_recording_) shown += '\n';
+  return Value::string(shown);
 }
 
 }  // namespace pravo::runtime

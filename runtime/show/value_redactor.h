@@ -13,8 +13,7 @@ namespace pravo::runtime {
 // What the changes of a plan share.
 struct PlanSecrets {
   const SecretFlow& flow;
-  SecretCopies declared;
-  SecretCopies likely{};  // grows by the earlier values of secret arguments
+  SecretCopies copies;  // of its secrets; sought only in an object that has got one, or has no record
 };
 
 class ValueRedactor {
@@ -22,49 +21,62 @@ class ValueRedactor {
   struct Change {
     Value before;  // objects of attributes, or null
     Value after;
-    Value config;  // as in SecretFlow::configs; null if there is none
-    std::string_view type{};
+    Value config;             // as in SecretFlow::configs; null if there is none
+    Value record{};           // the same for `before`, from record(); null if there is none
+    std::string_view type{};  // empty unless it is a resource
     std::string_view label{};
-    bool is_doubted = false;  // old values may come from a secret of another state
     bool is_drift = false;    // both sides are old
     bool is_foreign = false;  // `before` may be an object of another state, so only single words of it are shown
   };
 
-  ValueRedactor(PlanSecrets& secrets, Change change);
+  ValueRedactor(const PlanSecrets& secrets, Change change);
 
   // Each withheld string is `(withheld N)`, with one number for equal strings, so that a diff still tells what changes.
-  // A second call also withholds the copies of what the first calls of all changes have found.
   std::pair<Value, Value> redact();
+  // After redact(): the attributes of `after` that have a hidden part, with kWithheldText in its place. They hold
+  // nothing that a review does not show.
+  std::vector<std::pair<Str, Value>> record();
+
   size_t withheld() const { return numbers_.size(); }
   size_t withheld_in_doubt() const { return in_doubt_; }
+  // What the record has hidden of `before`.
+  const TextSet& old_secrets() const { return old_secrets_; }
 
  private:
   struct Place {
-    // The parts of the configuration that may have given the value: providers reorder lists, so all of their elements.
-    // Empty if none has a secret.
+    // The parts of the configuration or the record that may have given the value: providers reorder lists, so all of
+    // their elements. Empty if none has a secret.
     std::vector<const Value*> given{};
     passes::Suspicion suspicion = passes::Suspicion::None;
     bool is_old = false;
-    bool is_doubted = false;
+    bool is_doubted = false;  // only without a record
     bool in_document = false;
   };
 
-  static Place at_key(const Place& outer, std::string_view key);
+  Place at_key(const Place& outer, std::string_view key) const;
   Value object(const Value& value, bool is_old);
+  Value attribute(const Value& object, size_t index, Place place);
   Value part(const Value& value, const Place& place);
   Value scalar(const Value& value, Place place);
   Value in_secret_place(const Value& value, const Place& place);
-  std::optional<Value> around_unrotated(const std::string& text, const Place& place);
-  Value untraced(const Value& value, const Place& place);
+  Value outside_secret_places(const Value& value, const Place& place);
   std::optional<Value> document(const std::string& text, Place place);
-  bool is_copy(const std::string& text) const;
-  Value withhold(const Value& value, const Place& place, std::string outline = std::string(kWithheldText));
+  bool has_secret_keys(const Value& value, const Place& place) const;
+  bool is_public(std::string_view text, const Place& place) const;
+  bool is_copy(std::string_view text) const;
+  Value withhold(const Value& value, const Place& place, std::string_view outline = kWithheldText);
+  std::string placeholder(std::string_view secret, const Place& place);
 
-  PlanSecrets& secrets_;
+  const PlanSecrets& secrets_;
   Change change_;
-  TextSet public_;                      // the texts that the configuration gives without a mark
-  TextSet kept_;                        // the texts of the new side
-  std::vector<std::string> unrotated_;  // of the attribute that is being redacted
+  bool has_secrets_;
+  bool is_recording_ = false;
+  TextSet configured_;  // the texts that the configuration gives without a mark
+  TextSet beside_;      // those of the current attribute, and those of its record
+  TextSet kept_;        // the texts of the new side
+  SecretCopies own_;    // the secrets that this object has got
+  TextSet old_secrets_;
+  std::map<std::string, std::string, std::less<>> outlines_;  // of the texts that were withheld in a secret place
   std::map<std::string, size_t> numbers_;
   size_t in_doubt_ = 0;
 };

@@ -42,12 +42,17 @@ def skip_without_terraform(what):
     return not TERRAFORM
 
 
+def without_hidden_record(text):
+    """Terraform drops this member when it writes a state."""
+    return re.sub(r',\s*"pravo_hidden": "(\\.|[^"\\])*"', "", text)
+
+
 def state_of(path, ignored=()):
     """A state as data, without what says who wrote it. (Terraform sorts instances only of one kind of keys.)"""
     text = path.read_text() if path.exists() else ""
     if not text:
         return None
-    state = json.loads(text)
+    state = json.loads(without_hidden_record(text))
     state.pop("terraform_version")
     for resource in state["resources"]:
         resource["instances"].sort(key=lambda instance: json.dumps(instance.get("index_key")))
@@ -62,7 +67,7 @@ def state_of(path, ignored=()):
 
 def shown(answer):
     """What was printed, without colours and the lines that end it."""
-    text = re.sub(r',\s*"identity_schema_version": 0', "", answer.stdout)  # see state_of()
+    text = re.sub(r',\s*"identity_schema_version": 0', "", without_hidden_record(answer.stdout))  # see state_of()
     return re.sub(r"\x1b\[[0-9;]*m", "", text).rstrip("\n")
 
 

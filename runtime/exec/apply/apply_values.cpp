@@ -105,7 +105,7 @@ Step<> ApplyWalk::run_output(TaskId id) {
     diags_.emit(body.use_range(info.inst, 0), diag::ConfigUnknown, local).address(local);
     return Halt::Failed;
   }
-  state_.set_output(name, value, sensitive);
+  state_.set_output(name, value, sensitive, plan_.review.hidden_of_output(name));
   return {};
 }
 

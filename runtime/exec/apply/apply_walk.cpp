@@ -140,7 +140,8 @@ void ApplyWalk::record_refresh() {
     if (change.action == Action::Delete || change.after.is_null())
       state_.remove_output(change.name);
     else
-      state_.set_output(change.name, change.after, change.sensitive && !open.contains(change.name));
+      state_.set_output(change.name, change.after, change.sensitive && !open.contains(change.name),
+                        plan_.review.hidden_of_output(change.name));
   }
 }
 
@@ -176,6 +177,7 @@ void ApplyWalk::found_instance(ModuleInstance& module, uint32_t resource, uint32
     state_.set_lifecycle(where, dependencies_.of(n, where.resource), graph_.create_before_destroy(n),
                          info.skip_destroy);
     state_.set_protected(where, is_protected(interpreter_, module, info));
+    if (plan_.review.hidden) state_.set_hidden(where, plan_.review.hidden_of_object(name));
     if (info.conditions.empty() && completion_.is_complete(graph_.needs_of(n)))
       return finish_row(module, resource, row, planned.change->after, false);
   }
@@ -369,6 +371,7 @@ InstanceObject ApplyWalk::new_object(ModuleInstance& module, uint32_t resource, 
   }
   object.skip_destroy = graph_.info(n).skip_destroy;
   object.prevent_destroy = is_protected(interpreter_, module, graph_.info(n));
+  object.hidden = plan_.review.hidden_of_object(where.to_string());
   return object;
 }
 
@@ -390,8 +393,10 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
     value = with_schema_marks(type.block, std::move(value));
     InstanceObject object = new_object(module, task.item, change.address, value, type);
     // After a failed update the object may still use what it used before.
-    if (const InstanceObject* before = good || create ? nullptr : state_.object(change.address))
+    if (const InstanceObject* before = good || create ? nullptr : state_.object(change.address)) {
       object.dependencies = before->dependencies;
+      object.hidden = either_record(before->hidden, object.hidden);
+    }
     object.tainted = output.tainted;
     object.provider_key = change.provider_key;
     object.private_data = std::move(output.private_data);

@@ -110,6 +110,7 @@ struct PlanOptions {
   bool withholds_reads = false;       // from a provider whose configuration waits for a planned change
   UpstreamRoots* upstream = nullptr;  // in a plan of several roots, which is never applied
   bool traces_secrets = false;        // for Plan::secret_flow
+  bool records_secrets = false;       // the same, for a plan that is only applied: it needs no flow without a source
 
   bool allows_destroy(InstanceAddress address) const {
     if (const std::string path(superseded_path(address.resource.name)); !path.empty()) address.resource.name = path;

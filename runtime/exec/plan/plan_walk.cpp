@@ -35,11 +35,9 @@ class PlanWalk : public Walk {
   bool make() {
     if (!metas_.valid()) return true;
     if (PathChanges* paths = moves_.paths()) paths->settle_paths(moves_.record());
-    // The walk overwrites these records.
-    std::map<InstanceAddress, Value> remote_outputs;
-    if (options_.traces_secrets) remote_outputs = builtin::recorded_remote_outputs(plan_.prior);
     std::visit([this](const auto& kind) { plan(kind); }, options_.kind);
-    if (options_.traces_secrets && !is_void_) builder_.set_secret_flow(trace_secrets(parts_, remote_outputs));
+    if ((options_.traces_secrets || options_.records_secrets) && !is_void_)
+      builder_.set_secret_flow(trace_secrets(parts_));
     return !is_interrupted();
   }
   FoundObstacles take_obstacles() { return std::move(found_obstacles_); }

@@ -238,8 +238,8 @@ std::string Review::withheld_note() const {
   std::vector<std::string> parts;
   if (withheld_secrets > 0) parts.push_back(fmt::format("{} as likely secrets", withheld_secrets));
   if (withheld_old_values > 0)
-    parts.push_back(fmt::format("{} as old values that may have come from a secret", withheld_old_values));
-  if (parts.empty()) return {};
+    parts.push_back(fmt::format("{} as old values whose origin the state does not record", withheld_old_values));
+  if (parts.empty() || changes.empty()) return {};
   return fmt::format(
       "Values withheld, changed or not: {}. The text of `pravoc plan` has them. To show a new value that is no secret, "
       "pass it through `nonsensitive`.",
@@ -255,8 +255,8 @@ Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   runtime::Redactions& redactions = plan.review.redactions;
   if (!redactions.is_present) {
     runtime::SecretFlow flow;
-    flow.has_other_readers = !builtin::recorded_remote_outputs(plan.prior).empty();
-    redactions = runtime::find_redactions(plan, flow, schemas.registry());
+    flow.is_traced = false;
+    runtime::find_redactions(plan, flow, schemas.registry());
     review.warnings.push_back({"An earlier release made this plan, so undeclared secrets were not traced.", ""});
   }
   runtime::redact_messages(plan);

@@ -65,4 +65,15 @@ void add_findings(const Compilation& compilation, const Diagnostics& published,
                         [](const auto& one) { return one.id == diagnostic_id(diag::ProtectedDestroy.kind); });
 }
 
+void add_redactions(runtime::Plan& plan, const runtime::PlanOptions& options, provider::Registry& providers) {
+  if (!options.traces_secrets && !options.records_secrets) return;
+  if (!plan.secret_flow) plan.secret_flow = std::make_shared<runtime::SecretFlow>();
+  if (options.traces_secrets)
+    runtime::find_redactions(plan, *plan.secret_flow, providers);
+  else
+    runtime::record_hidden_parts(plan, *plan.secret_flow);
+  // An apply without changes writes no state.
+  if (!plan.applyable()) plan.review.hidden.reset();
+}
+
 }  // namespace pravo::driver

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "runtime/plan/plan.h"
+#include "runtime/run.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -13,5 +14,8 @@ std::string name_of_root(const Environment& environment);
 Diagnostics published_diagnostics(const Compilation& compilation, const Diagnostics& diags, const runtime::Plan* plan);
 // Adds those of them that reviewers have to see.
 void add_findings(const Compilation& compilation, const Diagnostics& published, std::vector<runtime::PlanFinding>& out);
+
+// Decides what the reviews of the plan withhold and what its apply records, as far as the options ask for that.
+void add_redactions(runtime::Plan& plan, const runtime::PlanOptions& options, provider::Registry& providers);
 
 }  // namespace pravo::driver

@@ -15,7 +15,6 @@
 #include "runtime/plan/no_op_invalidation.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/plugins.h"
-#include "runtime/show/publication.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/log.h"
 #include "runtime/support/visible.h"
@@ -406,10 +405,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     if (compilation_->is_specification()) annotate_for_specification(*result.plan);
     result.plan->environment = environment_;
     result.plan->review.root = name_of_root(host_.environment);
-    if (options.traces_secrets) {
-      if (!result.plan->secret_flow) result.plan->secret_flow = std::make_shared<runtime::SecretFlow>();
-      result.plan->review.redactions = runtime::find_redactions(*result.plan, *result.plan->secret_flow, *providers_);
-    }
+    add_redactions(*result.plan, options, *providers_);
     result.plan->backend_digest = backend_digest();
     result.plan->local_state = local_state_of(place_, workspace_);
     result.plan->backend_is_complete = place_ && place_->is_complete;

@@ -121,6 +121,8 @@ std::unique_ptr<runtime::Plan> plan_with_options(Run& run, const RunRequest& req
 std::unique_ptr<runtime::Plan> plan_as_requested(Run& run, const RunRequest& request) {
   std::optional<runtime::PlanOptions> options = plan_options(request, run.addresses(), run.diags);
   if (options) options->traces_secrets = !request.out.empty();
+  // `refresh` stores outputs.
+  if (options) options->records_secrets = request.refresh_only;
   return options ? plan_with_options(run, request, *options) : nullptr;
 }
 
@@ -301,6 +303,7 @@ bool apply_changes(const RunRequest& request, const RunHost& host) {
   return with_run(request, host, {RunOperation::Apply}, [&](Run& run) {
     std::optional<runtime::PlanOptions> options = plan_options(request, run.addresses(), run.diags);
     if (!options) return false;
+    options->records_secrets = !options->is<runtime::DestroyPlan>();
     Rounds rounds(std::move(*options));
     runtime::ApplyResult& total = rounds.total();
     do {

@@ -37,14 +37,12 @@ std::string difference_text(const Value& value, bool is_secret) {
 // The found and the configured value. The marks of a stranger's object are in another state.
 std::pair<Value, Value> published_difference(const Str& name, const Value& found, const Value& configured) {
   const SecretFlow none;
-  PlanSecrets secrets{none, {}};
+  const PlanSecrets secrets{none, {}};
   const Value config = Value::object({{name, configured}});
-  const auto [before, after] = ValueRedactor(secrets, {.before = Value::object({{name, found}}),
-                                                       .after = config,
-                                                       .config = config,
-                                                       .is_doubted = passes::names_script(name),
-                                                       .is_foreign = true})
-                                   .redact();
+  const auto [before, after] =
+      ValueRedactor(secrets,
+                    {.before = Value::object({{name, found}}), .after = config, .config = config, .is_foreign = true})
+          .redact();
   return {before.element(0), after.element(0)};
 }
 

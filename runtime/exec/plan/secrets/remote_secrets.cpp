@@ -43,15 +43,17 @@ Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
   const auto* provider =
       dynamic_cast<const builtin::StateReadingProvider*>(with_.registry.unconfigured(std::string(kBuiltinProvider)));
   const Value* outputs = object.find("outputs");
+  // Any output of a state that only the apply reads may be sensitive.
+  if (outputs != nullptr && outputs->is_unknown() && !with_.has_paths) return object.with_marks(MarkSet::Sensitive);
   if (provider == nullptr || outputs == nullptr || !is_keyed(*outputs)) return object;
   // A specification gets no sensitive output.
   const auto state = with_.has_paths ? nullptr : provider->states().find(object.without_deep_marks());
+  std::map<std::string, Value> stored;
   if (state != nullptr) {
     const SecretCopies relayed = relayed_values(*state);
     const auto is_relayed = [&](std::string_view text) {
       return !passes::is_identifier_text(text) && relayed.find(text) != nullptr;
     };
-    std::map<std::string, Value>& stored = stored_[reader];
     for (const auto& [name, output] : state->outputs)
       stored[name] = output.sensitive
                          ? recorder_.mark_foreign(output.value)
@@ -69,7 +71,7 @@ Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
         return root.secrets.contains(scalar_text(part)) ? recorder_.mark_foreign(part) : part;
       });
     } else if (state != nullptr && state->outputs.contains(name)) {
-      value = stored_[reader][name];
+      value = stored[name];
     } else if (state == nullptr && !with_.has_paths) {
       value = mark_strings(value, std::not_fn(passes::is_identifier_text));
     }
@@ -77,27 +79,6 @@ Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
   std::vector<Value> members(object.elements().begin(), object.elements().end());
   members[object.keys().find("outputs")] = Value::object(outputs->keys(), std::move(values));
   return with_elements(object, std::move(members));
-}
-
-void RemoteSecrets::finish(const std::map<InstanceAddress, Value>& recorded, SecretFlow& flow) const {
-  for (const auto& [reader, outputs] : stored_) flow.trusted_readers.insert(reader.resource.static_text());
-  for (const auto& [reader, outputs] : recorded) {
-    const auto stored = stored_.find(reader);
-    bool is_trusted = stored != stored_.end();
-    TextSet unproved;
-    add_possible_secrets(outputs, unproved);
-    if (stored != stored_.end())
-      for (const auto& [name, value] : stored->second)
-        value.walk([&](std::span<const PathStep>, const Value& part) {
-          is_trusted &= !any(part.marks());
-          if (!any(part.marks())) unproved.erase(scalar_text(part));
-          return !any(part.marks());
-        });
-    if (is_trusted && unproved.empty()) continue;
-    flow.former.merge(unproved);
-    flow.trusted_readers.erase(reader.resource.static_text());
-    flow.has_other_readers = true;
-  }
 }
 
 }  // namespace pravo::runtime

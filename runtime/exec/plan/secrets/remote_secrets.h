@@ -12,13 +12,10 @@ class RemoteSecrets {
 
   // The object of a data source that reads another state, with marks on those outputs.
   Value mark(const InstanceAddress& reader, const Value& object);
-  // Judges the `recorded` outputs of the last apply by what this plan has read.
-  void finish(const std::map<InstanceAddress, Value>& recorded, SecretFlow& flow) const;
 
  private:
   const PlanParts& with_;
   SecretRecorder& recorder_;
-  std::map<InstanceAddress, std::map<std::string, Value>> stored_;  // the outputs in each other state, marked
 };
 
 }  // namespace pravo::runtime

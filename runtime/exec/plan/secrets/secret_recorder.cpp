@@ -11,33 +11,6 @@
 
 namespace pravo::runtime {
 
-namespace {
-
-// Objects and tuples take parts of any type, and leave the marks on them.
-Value with_loose_parts(const Value& compound, llvm::function_ref<Value(const Value&)> part_of) {
-  std::vector<Value> parts;
-  parts.reserve(compound.length());
-  for (const Value& element : compound.elements()) parts.push_back(part_of(element));
-  return is_keyed(compound) ? Value::object(compound.keys(), std::move(parts)) : Value::tuple(std::move(parts));
-}
-
-Value parts_of_outline(const Value& outline) {
-  if (outline.is_compound()) return with_loose_parts(outline, parts_of_outline);
-  const std::string text = scalar_text(outline);
-  if (text.find(kWithheldText) == std::string::npos) return outline;
-  if (const Value document = json_document(text); document.is_compound()) {
-    Value parts = parts_of_outline(document);
-    // Without a mark, the secret is in a key.
-    if (any(parts.deep_marks())) return parts;
-  }
-  if (text.find('\n') == std::string::npos) return outline.with_marks(MarkSet::Sensitive);
-  std::vector<Value> lines;
-  for (const llvm::StringRef line : llvm::split(text, "\n")) lines.push_back(parts_of_outline(Value::string(line)));
-  return Value::tuple(std::move(lines));
-}
-
-}  // namespace
-
 SecretRecorder::SecretRecorder(const Program& program, EvalHost& host, SecretFlow& flow)
     : program_(program), host_(host), flow_(flow), marker_(program) {
   marker_.on_secret = [this](const Value& value, bool is_whole) {
@@ -72,9 +45,6 @@ Value SecretRecorder::mark(const ModuleBody& body, InstId id, ValueRefs operands
     if (const auto outline = outline_of(inst, operands)) add_outline(scalar_text(value), *outline);
   Value marked = marker_(body, id, operands, value);
   const bool is_plain_variable = inst.kind == OpKind::Variable && !any(inst.marks);
-  const bool is_input = (is_plain_variable && body.root) || inst.kind == OpKind::Call || inst.kind == OpKind::Attr ||
-                        inst.kind == OpKind::Index;
-  flow_.has_secret_inputs |= is_input && marked.is_known() && marked.deep_marks() != value.deep_marks();
   // Its type may be a set.
   if (is_plain_variable && any(marked.deep_marks()) && !recorded_.contains(marked.bits()))
     add_neighbours(marked, false);

@@ -36,22 +36,27 @@ Value argument_to_publish(const Value& argument, const Value* planned) {
   });
 }
 
+// Of an attribute that only the apply computes. Its readers record it as hidden until the next apply can tell.
+bool may_come_to_repeat(const ResourceInfo& info, std::string_view attribute) {
+  return info.mode == ResourceMode::Data || passes::suspicion_of(attribute) != passes::Suspicion::Setting;
+}
+
 class SecretTrace final : private EffectSource {
  public:
   SecretTrace(const PlanParts& parts, SecretFlow& flow) : with_(parts), flow_(flow) {}
 
-  void run(const std::map<InstanceAddress, Value>& remote_outputs) {
+  void run() {
     // Evaluation adds modules, each after its caller.
     for (uint32_t m = 0; m < interpreter_.module_count(); ++m) visit(interpreter_.module(m));
     for (const InstanceChange& change : with_.plan.changes)
-      if (change.is_news()) add_config(change.address, change.after, !change.after.is_null());
+      if (change.is_news() || !flow_.secrets.empty() || !flow_.failures.empty())
+        add_config(change.address, change.after, !change.after.is_null());
     for (const InstanceChange& change : with_.plan.drift) add_config(change.address, change.after, false);
     for (const ActionInvocation& invocation : with_.plan.invocations)
       add_config(invocation.address, invocation.config, true);
     for (const OutputInfo& output : interpreter_.root().body().outputs)
       flow_.configs[address_of(program_, NameKind::Output, output.name)] =
           recorder_.as_config(evaluate(interpreter_.root(), output.inst));
-    remote_.finish(remote_outputs, flow_);
     recorder_.finish();
   }
 
@@ -228,7 +233,6 @@ class SecretTrace final : private EffectSource {
     const Value* path = info.mode == ResourceMode::Data ? object.find("filename") : nullptr;
     const bool is_secret_file =
         path != nullptr && passes::suspicion_of_path(scalar_text(*path)) > passes::Suspicion::None;
-    flow_.has_secret_inputs |= is_secret_file;
     if (!any(config.deep_marks()) && !type.starts_with("random_") && !is_secret_file) return object;
     TextSet given;
     config.walk([&](std::span<const PathStep>, const Value& part) {
@@ -246,7 +250,7 @@ class SecretTrace final : private EffectSource {
         constexpr size_t kLongerThanDigest = 128;  // such base64 may be compressed
         const std::string text = scalar_text(part);
         const bool repeats =
-            may_repeat && (part.is_unknown() ? info.mode == ResourceMode::Data || object.key(i).view() == "output"
+            may_repeat && (part.is_unknown() ? may_come_to_repeat(info, object.key(i))
                                              : recorder_.holds_secret(text) ||
                                                    (text.size() > kLongerThanDigest && decode_base64(text)));
         const bool is_own = part.is_unknown() || (!text.empty() && !given.contains(text));
@@ -276,10 +280,9 @@ class SecretTrace final : private EffectSource {
 
 }  // namespace
 
-std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts,
-                                          const std::map<InstanceAddress, Value>& remote_outputs) {
+std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts) {
   auto flow = std::make_shared<SecretFlow>();
-  SecretTrace(parts, *flow).run(remote_outputs);
+  SecretTrace(parts, *flow).run();
   return flow;
 }
 
