@@ -26,7 +26,7 @@ std::vector<std::string> constant_texts(load::FileContext& context, const load::
   const load::Expr list = content.value(name);
   if (!list) return out;
   if (context.tree.kind(list.node) != hcl::NodeKind::Tuple) {
-    context.diags.emit(list.range(), diag::InvalidRootsSetting, fmt::format("`{}` must be a list of patterns", name));
+    context.diags.emit(list.range(), diag::InvalidRootsSetting, fmt::format("`{}` must be a list of strings", name));
     return out;
   }
   for (uint32_t i = 0; i < context.tree.child_count(list.node); ++i)
@@ -76,6 +76,8 @@ RepositorySettings read_repository_settings(const SourceManager& sources, FileId
   for (const std::string& text : constant_texts(context, top, "exclude"))
     out.exclude.push_back(pattern_of(text, top.value("exclude").range()));
   out.external_states = constant_texts(context, top, "external_states");
+  out.secret_names = constant_texts(context, top, "secret_names");
+  out.public_names = constant_texts(context, top, "public_names");
   for (const load::RawBlock& raw : top.blocks) {
     if (raw.row->name != "roots") continue;
     out.roots.push_back({pattern_of(std::string(names.text(raw.labels[0].id)), raw.header), raw.header,

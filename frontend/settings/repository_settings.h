@@ -1,4 +1,4 @@
-// The parts of `pravoc.hcl` that describe the directories below it: `roots`, `exclude` and `external_states`.
+// The parts of `pravoc.hcl` that describe the directories below it, such as `roots` and `exclude`.
 #pragma once
 
 #include <memory>
@@ -21,6 +21,8 @@ struct RepositorySettings {
   std::vector<RootsBlock> roots;
   std::vector<std::string> exclude;
   std::vector<std::string> external_states;
+  std::vector<std::string> secret_names;
+  std::vector<std::string> public_names;
 };
 
 // Empty after an error.

@@ -35,8 +35,9 @@ constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"must_be_unused", kNameLabel},
                                               {"must_be_empty", kNameLabel}};
 // Each has a reader of its own.
-constexpr ArgumentRow kSettingsArguments[] = {
-    {"accept_version"}, {"dialect"}, {"exclude"}, {"external_states"}, {"workspace_tag"}};
+constexpr ArgumentRow kSettingsArguments[] = {{"accept_version"},  {"dialect"},      {"exclude"},
+                                              {"external_states"}, {"public_names"}, {"secret_names"},
+                                              {"workspace_tag"}};
 constexpr ArgumentRow kPreflightArguments[] = {{"mode"}, {"timeout"}, {"request_timeout"}, {"skip"}};
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
 constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};

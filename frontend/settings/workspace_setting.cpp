@@ -17,10 +17,14 @@ std::optional<WorkspaceSetting> read_workspace_setting(const SourceManager& sour
   std::optional<WorkspaceSetting> found;
   for (const load::Attribute& setting : load::read_open_body(context, load::file_body(context)).attributes) {
     const std::string_view name = names.text(setting.name.id);
-    if (name == "dialect" || name == "accept_version" || name == "exclude" || name == "external_states") continue;
+    if (name == "dialect" || name == "accept_version" || name == "exclude" || name == "external_states" ||
+        name == "public_names" || name == "secret_names")
+      continue;
     if (name != "workspace_tag") {
       diags.emit(setting.range, diag::UnknownArgument, name, "the settings file")
-          .help("its arguments are `accept_version`, `dialect`, `exclude`, `external_states` and `workspace_tag`");
+          .help(
+              "its arguments are `accept_version`, `dialect`, `exclude`, `external_states`, `public_names`, "
+              "`secret_names` and `workspace_tag`");
     } else if (const std::optional<std::string> tag = load::constant_string(sources, setting.value, diags)) {
       if (tag->empty() || tag->find_first_of("= ") != std::string::npos)
         diags.emit(setting.range, diag::WorkspaceTag, "`workspace_tag` must be the name of a tag, such as \"stage\"");

@@ -4,29 +4,85 @@
 
 #include <llvm/ADT/StringExtras.h>
 
+#include "ir/base/path.h"
 #include "ir/functions/functions.h"
 #include "ir/program/language_traits.h"
 #include "ir/program/walk.h"
 #include "ir/value/with_elements.h"
+#include "passes/analysis/secret_sources.h"
 
 namespace pravo::passes {
 
 Value SecretMarker::operator()(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
+  return mark_used(body, id, mark_by_kind(body, id, operands, value), /*for_display=*/false);
+}
+
+Value SecretMarker::mark_for_display(const ModuleBody& body, InstId id, std::string_view name, const Value& value) {
+  return mark_used(body, id, mark_named(name, value, suspicion_of(name), true), /*for_display=*/true);
+}
+
+Value SecretMarker::mark_used(const ModuleBody& body, InstId id, const Value& value, bool for_display) {
+  if (sources_ == nullptr) return value;
+  return sources_->uses.mark(body, id, value, for_display, [&](const Value& part) {
+    if (any(part.marks())) return part;
+    Value out = part.kind() == ValueKind::String ? mark_scalar(part, Suspicion::Password, false)
+                                                 : part.with_marks(MarkSet::Sensitive);
+    if (const Inst& inst = body.inst(id);
+        any(out.marks()) && !any(inst.marks) && (inst.kind == OpKind::Variable || inst.kind == OpKind::Local))
+      guesses.emplace(program_->text(NameId(inst.payload)));
+    return out;
+  });
+}
+
+void SecretMarker::release(const Value& value) {
+  value.walk([&](std::span<const PathStep>, const Value& part) {
+    if (part.kind() == ValueKind::String && !any(part.marks())) released.emplace(part.as_string());
+    return !any(part.marks());
+  });
+}
+
+Value SecretMarker::mark_named(std::string_view name, const Value& value, Suspicion suspicion, bool is_input) {
+  if (sources_ != nullptr && sources_->names.plain.contains(name)) {
+    release(value);
+    return value;
+  }
+  if (sources_ != nullptr && sources_->names.secret.contains(name)) suspicion = Suspicion::Password;
+  Value out = mark(value, suspicion, is_input);
+  // A key that the source does not spell out may be a secret itself.
+  if (out.deep_marks() != value.deep_marks() && value.is_known() && (is_input || suspicion > Suspicion::None) &&
+      (!value.is_compound() || suspicion > Suspicion::None) && program_->names->find(name).valid())
+    guesses.emplace(name);
+  return out;
+}
+
+Value SecretMarker::mark_variable(const ModuleBody& body, InstId id, Value value) {
+  const NameId name(body.inst(id).payload);
+  Suspicion suspicion = suspicion_of(program_->text(name));
+  if (traits_of(*program_).takes_tags)
+    suspicion = std::max(suspicion, suspicion_of(variable_of(body, id)->environment_name));
+  // No setting releases a declared secret.
+  if (any(body.inst(id).marks)) return mark_input(value, suspicion);
+  value = mark_named(program_->text(name), value, suspicion, true);
+  if (sources_ == nullptr || !body.root || !sources_->input_files.contains(name)) return value;
+  const std::string& file = sources_->input_files.at(name);
+  const std::string_view base = path_basename(file);
+  const Suspicion of_file = sources_->names.secret.contains(base) ? Suspicion::Password : suspicion_of_path(file);
+  if (of_file == Suspicion::None || sources_->names.plain.contains(base)) return value;
+  guesses.emplace(base);
+  return mark_input(value, of_file);
+}
+
+Value SecretMarker::mark_by_kind(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
   const Inst& inst = body.inst(id);
   const auto name = [&] { return program_->text(NameId(inst.payload)); };
-  if (inst.kind == OpKind::Variable && traits_of(*program_).takes_tags)
-    return mark_input(value, std::max(suspicion_of(name()), suspicion_of(variable_of(body, id)->environment_name)));
-  if (inst.kind == OpKind::Variable || inst.kind == OpKind::Local) return mark_input(value, suspicion_of(name()));
+  if (inst.kind == OpKind::Variable) return mark_variable(body, id, value);
+  if (inst.kind == OpKind::Local) return mark_named(name(), value, suspicion_of(name()), true);
   if (inst.kind == OpKind::Attr || inst.kind == OpKind::Output) return mark_selected(name(), value);
   if (inst.kind == OpKind::Index && operands[1]->kind() == ValueKind::String)
     return mark_selected(operands[1]->as_string(), value);
   if (inst.kind == OpKind::Each || inst.kind == OpKind::Object || inst.kind == OpKind::ObjectKeyed)
     return mark(value, Suspicion::None, false);
-  if (inst.kind == OpKind::MarkRemove)
-    value.walk([&](std::span<const PathStep>, const Value& part) {
-      if (part.kind() == ValueKind::String && !any(part.marks())) released.emplace(part.as_string());
-      return !any(part.marks());
-    });
+  if (inst.kind == OpKind::MarkRemove) release(value);
   if (inst.kind != OpKind::Call || operands.empty() || operands[0]->kind() != ValueKind::String) return value;
   const std::optional<FunctionId> function = find_function(name());
   if (function == FunctionId::File || function == FunctionId::Filebase64)
@@ -51,10 +107,12 @@ Value SecretMarker::mark(const Value& value, Suspicion suspicion, bool is_input)
   if (const auto known = marked_.find(key); known != marked_.end() && !is_released) return known->second.second;
   Value out = value;
   if (value.is_compound()) {
+    const bool has_keys = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
     std::vector<Value> parts;
     parts.reserve(value.length());
     for (size_t i = 0; i < value.length(); ++i)
-      parts.push_back(mark(value.element(i), suspicion_of_element(value, i, suspicion), is_input));
+      parts.push_back(mark_named(has_keys ? value.key(i).view() : "", value.element(i),
+                                 suspicion_of_element(value, i, suspicion), is_input));
     if (!std::ranges::equal(parts, value.elements(), {}, &Value::bits, &Value::bits))
       out = with_elements(value, std::move(parts));
   } else {
@@ -82,7 +140,7 @@ Value SecretMarker::mark_scalar(const Value& value, Suspicion suspicion, bool is
 
 Value SecretMarker::mark_selected(std::string_view name, const Value& value) {
   const Suspicion suspicion = suspicion_of(name);
-  return suspicion > Suspicion::None || value.is_scalar() ? mark(value, suspicion, false) : value;
+  return suspicion > Suspicion::None || value.is_scalar() ? mark_named(name, value, suspicion, false) : value;
 }
 
 Value SecretMarker::mark_file(std::string_view path, const Value& value) {
@@ -90,8 +148,13 @@ Value SecretMarker::mark_file(std::string_view path, const Value& value) {
   FileText& file = files_[value.as_string().data()];
   file.text = value.as_str();
   file.is_declared |= any(value.marks());
-  file.of_path = std::max(file.of_path, suspicion_of_path(path));
-  return mark_input(value, suspicion_of_file(value.as_string(), file.of_path));
+  const std::string_view base = path_basename(path);
+  if (sources_ != nullptr && sources_->names.plain.contains(base)) return mark(value, Suspicion::None, false);
+  const bool is_listed = sources_ != nullptr && sources_->names.secret.contains(base);
+  file.of_path = std::max(file.of_path, is_listed ? Suspicion::Password : suspicion_of_path(path));
+  const Suspicion suspicion = suspicion_of_file(value.as_string(), file.of_path);
+  if (suspicion > Suspicion::None && !file.is_declared) guesses.emplace(base);
+  return mark_input(value, suspicion);
 }
 
 // The structure of a file tells better than its text which parts are secret.

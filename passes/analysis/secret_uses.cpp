@@ -5,6 +5,7 @@
 #include <llvm/ADT/STLExtras.h>
 
 #include "ir/base/secret_names.h"
+#include "ir/functions/functions.h"
 #include "ir/program/walk.h"
 #include "ir/schema/schema_index.h"
 #include "ir/value/with_elements.h"
@@ -24,14 +25,15 @@ Value type_argument(const Program& program, const ModuleBody& body, const Resour
   return Value::unknown();
 }
 
-Value with_secret_part(const Value& value, std::span<const std::string_view> path) {
-  if (path.empty()) return value.is_null() ? value : value.with_marks(MarkSet::Sensitive);
+Value with_secret_part(const Value& value, std::span<const std::string_view> path,
+                       llvm::function_ref<Value(const Value&)> mark_part) {
+  if (path.empty()) return value.is_null() ? value : mark_part(value);
   if (!value.is_compound() || any(value.marks())) return value;
   const bool has_keys = value.kind() == ValueKind::Map || value.kind() == ValueKind::Object;
   std::vector<Value> parts(value.elements().begin(), value.elements().end());
   for (size_t i = 0; i < parts.size(); ++i)
     if (!has_keys || path.back().empty() || path.back() == value.key(i).view())
-      parts[i] = with_secret_part(parts[i], path.first(path.size() - 1));
+      parts[i] = with_secret_part(parts[i], path.first(path.size() - 1), mark_part);
   return with_elements(value, std::move(parts));
 }
 
@@ -178,14 +180,19 @@ class SecretUses::Search {
   }
 
   void add_arguments_of_call(const ModuleBody& body, InstId id, const Use& use) {
-    constexpr std::string_view kKeeping[] = {"base64decode", "base64encode", "chomp",  "coalesce",  "concat",
-                                             "jsonencode",   "merge",        "tolist", "tomap",     "toset",
-                                             "tostring",     "trimspace",    "try",    "yamlencode"};
+    // The function table knows those that pass on the parts of a collection. These mark their whole result.
+    constexpr std::string_view kKeeping[] = {"base64decode", "base64encode", "chomp", "coalesce",  "compact",
+                                             "distinct",     "jsonencode",   "sort",  "trimspace", "yamlencode"};
     const std::string_view function = program_.text(NameId(body.inst(id).payload));
     const bool selects = (function == "lookup" || function == "element") && body.inst(id).operand_count > 1;
     if (function == "jsondecode" || function == "yamldecode") return add(body, body.operand(id, 0), {Reason::Document});
     if (selects) add_indexed(body, id, use);
-    if (selects || llvm::is_contained(kKeeping, function))
+    if (function == "one" && body.inst(id).operand_count > 0) return add(body, body.operand(id, 0), within(use, ""));
+    constexpr MarkTransfer kPassing[] = {MarkTransfer::Convert, MarkTransfer::Merge,   MarkTransfer::Concat,
+                                         MarkTransfer::Values,  MarkTransfer::Flatten, MarkTransfer::Try};
+    const std::optional<FunctionId> known = find_function(function);
+    if (selects || llvm::is_contained(kKeeping, function) ||
+        (known && llvm::is_contained(kPassing, function_info(*known).marks)))
       for (const uint32_t operand : body.operand_indexes(id).subspan(selects ? 2 : 0)) add(body, InstId(operand), use);
   }
 
@@ -211,10 +218,11 @@ class SecretUses::Search {
 
 SecretUses::SecretUses(const Program& program, SchemaSource* schemas) { Search(program, schemas, *this).run(); }
 
-Value SecretUses::mark(const ModuleBody& body, InstId id, Value value, bool for_display) const {
+Value SecretUses::mark(const ModuleBody& body, InstId id, Value value, bool for_display,
+                       llvm::function_ref<Value(const Value&)> mark_part) const {
   if (const auto found = uses_.find({&body, id}); found != uses_.end())
     for (const Use& use : found->second)
-      if (for_display || use.reason != Reason::Document) value = with_secret_part(value, use.path);
+      if (for_display || use.reason != Reason::Document) value = with_secret_part(value, use.path, mark_part);
   return value;
 }
 

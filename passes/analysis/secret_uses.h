@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include <llvm/ADT/STLFunctionalExtras.h>
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/program/program.h"
@@ -29,9 +30,11 @@ class SecretUses {
   // `schemas` may be null.
   SecretUses(const Program& program, SchemaSource* schemas);
 
-  // With marks on the parts that are used so. A document that a secret is decoded from is marked only `for_display`,
-  // so that its other parts stay public.
-  Value mark(const ModuleBody& body, InstId id, Value value, bool for_display) const;
+  bool empty() const { return uses_.empty(); }
+  // With `mark_part` applied to the parts that are used so. A document that a secret is decoded from is marked only
+  // `for_display`, so that its other parts stay public.
+  Value mark(const ModuleBody& body, InstId id, Value value, bool for_display,
+             llvm::function_ref<Value(const Value&)> mark_part) const;
 
  private:
   class Search;

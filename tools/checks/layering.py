@@ -44,7 +44,8 @@ FOLDERS = """
     runtime/exec/plan/parts runtime/exec/plan/* runtime/exec/plan/staging runtime/exec/plan/objects
     runtime/exec/plan/stale runtime/exec/plan runtime/exec/apply runtime/exec/guards runtime/exec/graph runtime/partial
     runtime runtime/testing runtime/testing/providers
-    tools/driver/compile tools/driver/install tools/driver/repository tools/driver/state tools/driver/run
+    tools/driver/compile tools/driver/secrets tools/driver/install tools/driver/repository tools/driver/state
+    tools/driver/run
     tools/driver/tftest tools/driver/compare tools/driver/review tools/driver/affected tools/driver/preview
     tools/driver/drift tools/driver/migration tools/driver/check tools/driver/fix
     tools/driver/editor/analysis tools/driver/editor tools/driver/editor/*

@@ -21,6 +21,10 @@
 #include "runtime/provider/run_log.h"
 #include "runtime/state/recorded_tag.h"
 
+namespace pravo::passes {
+struct SecretSources;
+}  // namespace pravo::passes
+
 namespace pravo::runtime {
 
 // A root input variable that has a value from outside: files, environment, command line.
@@ -81,7 +85,8 @@ struct RunContext {
   const PreflightSettings* preflight = nullptr;  // null: no pre-flight checks
   TestDoubles* doubles = nullptr;                // the mocks and overrides of a test run; null outside tests
   const TestHooks* test = nullptr;               // null outside tests
-  std::function<std::string(SourceRange)> locate;  // "main.tf:3"; may be empty
+  std::shared_ptr<const passes::SecretSources> secret_sources;  // for PlanOptions::traces_secrets; may be null
+  std::function<std::string(SourceRange)> locate;               // "main.tf:3"; may be empty
   // The address that a module's `required_providers` gives a name, or "". Without it, templates cannot call providers.
   std::function<std::string(const ModuleBody&, std::string_view local_name)> required_provider;
 

@@ -36,7 +36,7 @@ class PlanWalk : public Walk {
     if (!metas_.valid()) return true;
     if (PathChanges* paths = moves_.paths()) paths->settle_paths(moves_.record());
     std::visit([this](const auto& kind) { plan(kind); }, options_.kind);
-    if ((options_.traces_secrets || options_.records_secrets) && !is_void_)
+    if ((options_.traces_secrets || (options_.records_secrets && has_secret_source(parts_))) && !is_void_)
       builder_.set_secret_flow(trace_secrets(parts_));
     return !is_interrupted();
   }

@@ -16,6 +16,7 @@
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/install/start_providers.h"
+#include "tools/driver/secrets/find_sources.h"
 
 namespace pravo::driver {
 
@@ -31,22 +32,25 @@ class ValueCheck {
     Diagnostics obstacles;  // to the evaluation itself
   };
 
-  // `providers` may be null.
-  ValueCheck(CheckedRoot& root, Compilation& compilation, provider::Registry* providers, runtime::ValueMarker marker)
+  // `providers` may be null. With `secrets`, their values are marked.
+  ValueCheck(CheckedRoot& root, Compilation& compilation, provider::Registry* providers, passes::SecretSources* secrets)
       : root_(root),
         c_(compilation),
         providers_(providers),
         files_(root.directory, c_.environment, c_.program->dialect),
         evaluation_(*c_.program, c_.refactorings, &root.schemas, files_,
                     Environment({}, c_.environment.resolve(root.directory)).absolute_directory()),
-        findings_(c_) {
+        findings_(c_),
+        secrets_(secrets) {
     files_.allow_partial_checkout();
-    evaluation_.mark_values(std::move(marker));
+    if (secrets != nullptr) evaluation_.mark_values(passes::SecretMarker(*c_.program, secrets));
   }
 
   Outcome run(std::span<const ValueSet> sets, const PreflightSettings& rules) && {
-    for (const ValueSet& set : sets)
+    for (const ValueSet& set : sets) {
+      if (secrets_ != nullptr) set_secret_inputs(*secrets_, set.inputs, c_.sources);
       if (set.is_known) evaluate(set, rules);
+    }
     take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::keep_for_provider, this)), "");
     if (!complete_) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
     return {std::move(findings_), std::move(obstacles_)};
@@ -102,6 +106,7 @@ class ValueCheck {
   SourceFiles files_;
   PartialEvaluation evaluation_;
   ValueFindings findings_;
+  passes::SecretSources* secrets_;
   Diagnostics obstacles_;
   std::vector<runtime::EvaluatedInstance> instances_;
   std::set<std::string> unavailable_;
@@ -136,14 +141,15 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
                                                    : compilation.is_terraform() && !compilation.diags.has_errors();
   const std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
   if (evaluates) {
-    auto [findings, obstacles] = ValueCheck(root, compilation, root.providers.get(), {}).run(sets, rules);
+    auto [findings, obstacles] = ValueCheck(root, compilation, root.providers.get(), nullptr).run(sets, rules);
     // Marks can change what fails, so guessed ones only decide what the messages show.
-    if (!findings.empty())
+    if (!findings.empty()) {
+      passes::SecretSources secrets = find_secret_sources(compilation, root.directory, &root.schemas);
       findings.reword(ValueCheck(root, compilation,
-                                 findings.has(diag::ProviderRejects.kind) ? root.providers.get() : nullptr,
-                                 passes::SecretMarker(*compilation.program))
+                                 findings.has(diag::ProviderRejects.kind) ? root.providers.get() : nullptr, &secrets)
                           .run(sets, rules)
                           .findings);
+    }
     findings.report();
     compilation.diags.append(std::move(obstacles));
   }

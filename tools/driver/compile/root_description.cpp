@@ -69,7 +69,8 @@ struct RootDescriber {
 
   void read_file_in(const std::string& top) {
     // A file with other settings stops no run below it. A zero byte is a sign of UTF-16.
-    static const RE2 kDescribes(R"((^|[\r\n]|\xBF|\*/)[ \t]*(roots?[ \t"]|external_states)|\x00)", RE2::Latin1);
+    static const RE2 kDescribes(
+        R"((^|[\r\n]|\xBF|\*/)[ \t]*(roots?[ \t"]|external_states|secret_name|public_name)|\x00)", RE2::Latin1);
     const std::string path = load::join_path(top, settings::kSettingsFileName);
     if (load::file_kind(path) != load::FileKind::Regular) return;
     const load::FileText read = load::read_file(path);
@@ -89,6 +90,9 @@ struct RootDescriber {
     out.is_excluded |= settings::is_below_any(declared.exclude, relative_path(top, directory));
     out.external_states.insert(out.external_states.end(), declared.external_states.begin(),
                                declared.external_states.end());
+    out.secret_names.secret.insert(declared.secret_names.begin(), declared.secret_names.end());
+    for (const std::string& name : declared.public_names)
+      if (!out.secret_names.secret.contains(name)) out.secret_names.plain.insert(name);
     if (!out.file.valid() && add_last_match(declared.roots, top)) out.file = file;
   }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "passes/analysis/secret_sources.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -47,6 +48,7 @@ struct RootDescription {
   // Those of its `check` block, if no `roots` block has any. A run uses one only if it is asked to.
   std::vector<RootEnvironment> optional_environments;
   std::vector<std::string> external_states;
+  passes::SecretNames secret_names;
   bool is_excluded = false;
   bool is_unchecked = false;  // in `check.exclude`
   bool has_diagnostics = false;

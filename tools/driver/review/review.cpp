@@ -11,6 +11,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
+#include "ir/program/target.h"
 #include "ir/value/with_elements.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/plan/rules.h"
@@ -240,10 +241,11 @@ std::string Review::withheld_note() const {
   if (withheld_old_values > 0)
     parts.push_back(fmt::format("{} as old values whose origin the state does not record", withheld_old_values));
   if (parts.empty() || changes.empty()) return {};
+  const std::string note = fmt::format("Values withheld, changed or not: {}.", fmt::join(parts, ", and "));
+  if (withheld_secrets == 0) return note + " An apply with pravoc records it for the objects that remain.";
   return fmt::format(
-      "Values withheld, changed or not: {}. The text of `pravoc plan` has them. To show a new value that is no secret, "
-      "pass it through `nonsensitive`.",
-      fmt::join(parts, ", and "));
+      "{}{} To correct a guess, add the name of the variable, key or file to `public_names` in `pravoc.hcl`.", note,
+      guesses.empty() ? "" : fmt::format(" Taken for secrets: {}.", choices({}, {guesses.begin(), guesses.end()})));
 }
 
 size_t Review::count(runtime::RowKind kind) const {
@@ -264,6 +266,9 @@ Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   add_stored_secrets(review, plan, schemas.registry());
   review.withheld_secrets = redactions.secrets;
   review.withheld_old_values = redactions.old_values;
+  // Markdown quotes these as they are.
+  for (const std::string& name : redactions.guesses)
+    if (name.find('`') == std::string::npos) review.guesses.insert(runtime::visible_line(name));
   review.root = runtime::visible_line(with_environment(plan.review.root, plan.environment));
   review.failed = plan.errored;
   review.partial = plan.partial() && !plan.is_invoke();

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -77,6 +78,7 @@ struct Review {
   size_t unchanged = 0;
   size_t withheld_secrets = 0;  // as in runtime::Redactions
   size_t withheld_old_values = 0;
+  std::set<std::string> guesses;
   std::vector<ReviewWarning> errors;
   std::vector<ReviewWarning> warnings;
   std::vector<ReviewChange> changes;    // by kind, then address

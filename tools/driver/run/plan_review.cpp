@@ -11,6 +11,7 @@
 #include "runtime/show/publication.h"
 #include "tools/driver/compile/secret_text.h"
 #include "tools/driver/compile/work_tree.h"
+#include "tools/driver/secrets/find_sources.h"
 
 namespace pravo::driver {
 
@@ -19,11 +20,14 @@ namespace {
 runtime::SecretFlow secrets_of_inputs(const Compilation& compilation) {
   runtime::SecretFlow flow;
   if (!compilation.program) return flow;
-  passes::SecretMarker marker(*compilation.program);
+  const passes::SecretSources sources = find_secret_sources(compilation, compilation.environment.resolve("."), nullptr);
+  passes::SecretMarker marker(*compilation.program, &sources);
   marker.on_secret = [&](const Value& value, bool /*is_whole*/) { flow.secrets.insert(runtime::scalar_text(value)); };
-  for (const auto& [name, input] : compilation.inputs)
-    if (!any(input.value.deep_marks()))
-      marker.mark_input(input.value, passes::suspicion_of(compilation.names.text(name)));
+  const ModuleBody& root = compilation.program->body(ModuleId(0));
+  for (const VariableInfo& variable : root.variables)
+    if (const auto input = compilation.inputs.find(variable.name);
+        input != compilation.inputs.end() && !any(input->second.value.deep_marks()))
+      marker(root, variable.inst, {}, input->second.value);
   return flow;
 }
 

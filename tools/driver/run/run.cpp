@@ -35,6 +35,7 @@
 #include "tools/driver/run/provider_log.h"
 #include "tools/driver/run/specification_relevance.h"
 #include "tools/driver/run/unconfirmed_creates.h"
+#include "tools/driver/secrets/find_sources.h"
 #include "tools/driver/state/backend_record.h"
 #include "tools/driver/state/environment_guard.h"
 #include "tools/driver/state/hosted_workspaces.h"
@@ -400,6 +401,9 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
                       options.explained_output.empty() && !options.generate_config;
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
+  if ((options.traces_secrets || options.records_secrets) && !context_->secret_sources)
+    context_->secret_sources = std::make_shared<passes::SecretSources>(
+        find_secret_sources(*compilation_, host_.environment.resolve("."), provider_schemas_.get()));
   runtime::PlanResult result = make_plan(options, std::move(prior));
   if (result.plan) {
     if (compilation_->is_specification()) annotate_for_specification(*result.plan);

@@ -5,6 +5,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/plan/plan_file.h"
+#include "runtime/show/publication.h"
 #include "runtime/show/show.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/review/review.h"
@@ -96,6 +97,7 @@ void run_show(const ShowOptions& options, Session& session) {
     if (options.plan || runtime::looks_like_plan(*text) || runtime::is_plan_of_terraform(*text)) {
       std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags);
       report_faults(session, diags);
+      if (plan && session.display.summary && !options.json && !session.json_into) runtime::redact_messages(*plan);
       if (!plan) return;
       print_json(session, options.json,
                  [&] { return runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)); });

@@ -134,6 +134,7 @@ std::string preview_markdown(const driver::Preview& preview) {
     const driver::Review& review = root.review;
     all.withheld_secrets += review.withheld_secrets;
     all.withheld_old_values += review.withheld_old_values;
+    all.guesses.insert(review.guesses.begin(), review.guesses.end());
     for (const driver::ReviewStoredSecret& secret : review.stored)
       all.stored.emplace_back(secret).address.insert(0, prefix);
     for (const driver::ReviewWarning& warning : review.warnings)

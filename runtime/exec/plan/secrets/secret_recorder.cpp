@@ -11,8 +11,9 @@
 
 namespace pravo::runtime {
 
-SecretRecorder::SecretRecorder(const Program& program, EvalHost& host, SecretFlow& flow)
-    : program_(program), host_(host), flow_(flow), marker_(program) {
+SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSources* sources, EvalHost& host,
+                               SecretFlow& flow)
+    : program_(program), host_(host), flow_(flow), marker_(program, sources) {
   marker_.on_secret = [this](const Value& value, bool is_whole) {
     const std::string text = scalar_text(value);
     if (is_whole) {
@@ -136,6 +137,10 @@ Value SecretRecorder::as_config(const Value& value) {
   return parts_of_outline(masked(value));
 }
 
-void SecretRecorder::finish() { flow_.released = std::move(marker_.released); }
+void SecretRecorder::finish() {
+  flow_.released = std::move(marker_.released);
+  flow_.guesses = std::move(marker_.guesses);
+  std::erase_if(flow_.guesses, [&](const std::string& name) { return name.empty() || holds_secret(name); });
+}
 
 }  // namespace pravo::runtime

@@ -10,7 +10,7 @@ namespace pravo::runtime {
 
 class SecretRecorder {
  public:
-  SecretRecorder(const Program& program, EvalHost& host, SecretFlow& flow);
+  SecretRecorder(const Program& program, const passes::SecretSources* sources, EvalHost& host, SecretFlow& flow);
   SecretRecorder(const SecretRecorder&) = delete;
 
   // A ValueMarker.

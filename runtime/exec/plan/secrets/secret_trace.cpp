@@ -9,6 +9,7 @@
 #include "ir/base/encoding.h"
 #include "ir/program/walk.h"
 #include "ir/value/with_elements.h"
+#include "passes/analysis/secret_sources.h"
 #include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/plan/parts/regular_files_host.h"
 #include "runtime/exec/plan/secrets/remote_secrets.h"
@@ -271,7 +272,7 @@ class SecretTrace final : private EffectSource {
   SecretFlow& flow_;
   const Program& program_ = with_.context.program;
   RegularFilesHost host_{host_options(with_.context, with_.plan, false)};
-  SecretRecorder recorder_{program_, host_, flow_};
+  SecretRecorder recorder_{program_, with_.context.secret_sources.get(), host_, flow_};
   RemoteSecrets remote_{with_, recorder_};
   Interpreter interpreter_{program_, *this, host_, options()};
   std::deque<Instance> instances_;
@@ -279,6 +280,19 @@ class SecretTrace final : private EffectSource {
 };
 
 }  // namespace
+
+bool has_secret_source(const PlanParts& parts) {
+  const RunContext& context = parts.context;
+  if (!context.secret_sources || passes::may_have_secrets(context.program, *context.secret_sources)) return true;
+  passes::SecretMarker marker(context.program, context.secret_sources.get());
+  const ModuleBody& root = context.program.body(ModuleId(0));
+  for (const RootVariable& input : context.variables)
+    if (const auto declared = std::ranges::find(root.variables, input.name, &VariableInfo::name);
+        declared != root.variables.end() && any(marker(root, declared->inst, {}, input.value).deep_marks()))
+      return true;
+  return std::ranges::any_of(parts.plan.changes,
+                             [](const InstanceChange& change) { return any(change.after.deep_marks()); });
+}
 
 std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts) {
   auto flow = std::make_shared<SecretFlow>();

@@ -7,6 +7,9 @@
 
 namespace pravo::runtime {
 
+// After the walk. If this is false, trace_secrets() would find nothing to record.
+bool has_secret_source(const PlanParts& parts);
+
 // After the walk, whose objects it uses: it reads and opens nothing.
 std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts);
 

@@ -8,19 +8,21 @@
 #include "runtime/partial/value_probe.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/source_files.h"
+#include "tools/driver/secrets/find_sources.h"
 
 namespace pravo::driver::editor::terraform {
 
 class RootValues::Evaluation {
  public:
   Evaluation(const RootValues& values, const Project& project)
-      : snapshot_(values.snapshot_), secret_uses_(values.secret_uses_), project_(project) {
+      : snapshot_(values.snapshot_), secrets_(values.secrets_), project_(project) {
     files_.allow_partial_checkout();
     root_.marker = std::bind_front(&Evaluation::mark, this);
   }
 
   void answer(std::span<const ValueQuestion> questions, const ValueSet& set, const std::string& environment) {
-    runtime::ValueProbe probe(root_, marked_inputs(set), set.workspace);
+    set_secret_inputs(secrets_, set.inputs, c_.sources);
+    runtime::ValueProbe probe(root_, root_inputs(set), set.workspace);
     for (const ValueQuestion& question : questions) {
       const ModuleBody& body = c_.program->body(question.module);
       runtime::ValueProbe::Readings readings = probe.read(question.module, question.inst, question.block, kMostValues);
@@ -29,9 +31,7 @@ class RootValues::Evaluation {
         question.answer->rows.push_back(
             {environment, "", Value::number(int64_t{0}), "not evaluated, since no instance needs it"});
       for (runtime::ValueProbe::Reading& one : readings.all) {
-        const Value value = marker_.mark_input(
-            secret_uses_.mark(body, question.inst, one.value.value_or(Value()), /*for_display=*/true),
-            passes::suspicion_of(question.name));
+        const Value value = marker_.mark_for_display(body, question.inst, question.name, one.value.value_or(Value()));
         question.answer->rows.push_back({environment, std::move(one.instance), value,
                                          one.value ? "" : "its evaluation fails", std::move(one.sources.awaited),
                                          origins(one.sources, set)});
@@ -40,22 +40,12 @@ class RootValues::Evaluation {
   }
 
  private:
-  std::vector<runtime::RootInput> marked_inputs(const ValueSet& set) {
-    std::vector<runtime::RootInput> inputs = root_inputs(set);
-    for (runtime::RootInput& input : inputs)
-      if (const auto given = set.inputs.find(input.name); given != set.inputs.end() && given->second.range.valid())
-        if (const passes::Suspicion of_file = passes::suspicion_of_path(c_.sources.name(given->second.range.file));
-            of_file > passes::Suspicion::None)
-          input.value = marker_.mark_input(input.value, of_file);
-    return inputs;
-  }
-
   Value mark(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
     // Each Terragrunt unit may generate its own version of a file, and the program has one.
     if (c_.unit_directories.size() > 1 && body.inst(id).kind == OpKind::Local &&
         snapshot_.path(body.range(id).file).empty())
       return Value::unknown().with_marks(value.deep_marks());
-    return secret_uses_.mark(body, id, marker_(body, id, operands, value), /*for_display=*/false);
+    return marker_(body, id, operands, value);
   }
 
   std::string place(SourceRange range) const {
@@ -86,16 +76,16 @@ class RootValues::Evaluation {
   }
 
   const Snapshot& snapshot_;
-  const passes::SecretUses& secret_uses_;
+  passes::SecretSources& secrets_;
   const Project& project_;
   const Compilation& c_ = *snapshot_.compilation;
   SourceFiles files_{snapshot_.root, c_.environment, c_.program->dialect};
-  passes::SecretMarker marker_{*c_.program};
+  passes::SecretMarker marker_{*c_.program, &secrets_};
   runtime::PartialRoot root_{*c_.program, c_.schemas, files_, snapshot_.root};
 };
 
 RootValues::RootValues(const Snapshot& snapshot, SchemaSource* schemas)
-    : snapshot_(snapshot), secret_uses_(*snapshot.compilation->program, schemas) {}
+    : snapshot_(snapshot), secrets_(find_secret_sources(*snapshot.compilation, snapshot.root, schemas)) {}
 
 void RootValues::answer(std::span<const ValueQuestion> questions, const std::string& prefix,
                         const Project& project) const {

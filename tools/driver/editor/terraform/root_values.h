@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "passes/analysis/secret_uses.h"
+#include "passes/analysis/secret_sources.h"
 #include "tools/driver/editor/analysis/workspace.h"
 #include "tools/driver/editor/terraform/project.h"
 #include "tools/driver/editor/value_table.h"
@@ -32,7 +32,7 @@ class RootValues {
   class Evaluation;
 
   const Snapshot& snapshot_;
-  passes::SecretUses secret_uses_;
+  mutable passes::SecretSources secrets_;  // each evaluation sets its inputs
 };
 
 }  // namespace pravo::driver::editor::terraform

@@ -1,0 +1,22 @@
+#include "tools/driver/secrets/find_sources.h"
+
+#include "tools/driver/compile/root_description.h"
+
+namespace pravo::driver {
+
+passes::SecretSources find_secret_sources(const Compilation& compilation, const std::string& directory,
+                                          SchemaSource* schemas) {
+  passes::SecretSources out{
+      {*compilation.program, schemas},
+      compilation.described ? compilation.described->root.secret_names : description_of(directory)->secret_names};
+  set_secret_inputs(out, compilation.inputs, compilation.sources);
+  return out;
+}
+
+void set_secret_inputs(passes::SecretSources& sources, const frontend::Inputs& inputs, const SourceManager& files) {
+  sources.input_files.clear();
+  for (const auto& [name, input] : inputs)
+    if (input.range.valid()) sources.input_files.emplace(name, files.name(input.range.file));
+}
+
+}  // namespace pravo::driver
