@@ -6,7 +6,7 @@
 
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/compile.h"
-#include "tools/driver/editor/markdown_text.h"
+#include "tools/driver/compile/markdown_text.h"
 
 namespace pravo::driver::editor {
 

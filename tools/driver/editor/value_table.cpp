@@ -9,7 +9,7 @@
 
 #include "ir/value/limits.h"
 #include "runtime/show/diff.h"
-#include "tools/driver/editor/markdown_text.h"
+#include "tools/driver/compile/markdown_text.h"
 
 namespace pravo::driver::editor {
 

@@ -19,8 +19,8 @@
 #include "tools/driver/editor/cue/cue_index.h"
 #include "tools/driver/editor/cue/cue_library.h"
 #include "tools/driver/editor/cue/cue_repair.h"
-#include "tools/driver/editor/cue/cue_values.h"
 #include "tools/driver/editor/provider_docs.h"
+#include "tools/driver/secrets/cue_values.h"
 
 namespace pravo::driver::editor {
 

@@ -7,7 +7,7 @@
 #include "tools/driver/check/tag_variants.h"
 #include "tools/driver/compile/root_description.h"
 #include "tools/driver/editor/cue/cue_instances.h"
-#include "tools/driver/editor/cue/cue_secret_uses.h"
+#include "tools/driver/secrets/cue_secret_uses.h"
 
 namespace pravo::driver::editor {
 

@@ -5,8 +5,9 @@
 #include <vector>
 
 #include "tools/driver/editor/analysis/workspace.h"
-#include "tools/driver/editor/cue/cue_secret_sources.h"
+#include "tools/driver/editor/cue/cue_model.h"
 #include "tools/driver/editor/value_table.h"
+#include "tools/driver/secrets/cue_secret_sources.h"
 
 namespace pravo::driver::editor {
 

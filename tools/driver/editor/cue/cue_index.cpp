@@ -11,7 +11,7 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/syntax/children.h"
-#include "tools/driver/editor/cue/cue_values.h"
+#include "tools/driver/secrets/cue_values.h"
 
 namespace pravo::driver::editor {
 

@@ -14,9 +14,9 @@
 #include "frontend/cue/syntax/children.h"
 #include "passes/analysis/secret_classifier.h"
 #include "tools/driver/editor/cue/cue_index.h"
-#include "tools/driver/editor/cue/cue_origins.h"
-#include "tools/driver/editor/cue/cue_secrets.h"
-#include "tools/driver/editor/cue/cue_values.h"
+#include "tools/driver/secrets/cue_origins.h"
+#include "tools/driver/secrets/cue_secrets.h"
+#include "tools/driver/secrets/cue_values.h"
 
 namespace pravo::driver::editor {
 

@@ -3,8 +3,9 @@
 
 #include <string>
 
-#include "tools/driver/editor/cue/cue_secret_sources.h"
+#include "tools/driver/editor/cue/cue_model.h"
 #include "tools/driver/editor/value_table.h"
+#include "tools/driver/secrets/cue_secret_sources.h"
 
 namespace pravo::driver::editor {
 

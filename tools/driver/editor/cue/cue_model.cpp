@@ -12,6 +12,7 @@
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/compile/documents.h"
 #include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/editor/cue/cue_repair.h"
 #include "tools/driver/editor/known_schemas.h"
 
@@ -89,6 +90,7 @@ CueModel::CueModel(std::string root, const std::shared_ptr<Compilation>& loaded)
 }
 
 void CueModel::start_evaluator() {
+  secret_names = description_of(root_)->secret_names;
   schemas_ = std::make_unique<Schemas>(root_);
   evaluator_ = std::make_unique<cue::Evaluator>(*packages_);
   definitions_ = std::make_unique<cue::Definitions>(context(), schemas_.get());

@@ -13,16 +13,16 @@
 #include "frontend/cue/spec/objects.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "tools/driver/compile/documents.h"
+#include "tools/driver/compile/markdown_text.h"
 #include "tools/driver/editor/cue/cue_completion.h"
 #include "tools/driver/editor/cue/cue_environments.h"
 #include "tools/driver/editor/cue/cue_library.h"
 #include "tools/driver/editor/cue/cue_quick_fixes.h"
 #include "tools/driver/editor/cue/cue_rename.h"
-#include "tools/driver/editor/cue/cue_secrets.h"
 #include "tools/driver/editor/cue/cue_symbols.h"
-#include "tools/driver/editor/cue/cue_values.h"
-#include "tools/driver/editor/markdown_text.h"
 #include "tools/driver/editor/provider_docs.h"
+#include "tools/driver/secrets/cue_secrets.h"
+#include "tools/driver/secrets/cue_values.h"
 
 namespace pravo::driver::editor {
 

@@ -6,8 +6,8 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/gen/schema_writer.h"
 #include "tools/driver/editor/cue/cue_objects.h"
-#include "tools/driver/editor/cue/cue_values.h"
 #include "tools/driver/editor/missing_arguments.h"
+#include "tools/driver/secrets/cue_values.h"
 
 namespace pravo::driver::editor {
 

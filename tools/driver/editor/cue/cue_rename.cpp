@@ -14,7 +14,7 @@
 #include "ir/program/cue_addresses.h"
 #include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/cue/cue_objects.h"
-#include "tools/driver/editor/cue/cue_values.h"
+#include "tools/driver/secrets/cue_values.h"
 
 namespace pravo::driver::editor {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "ir/value/type.h"
-#include "tools/driver/editor/markdown_text.h"
+#include "tools/driver/compile/markdown_text.h"
 
 namespace pravo::driver::editor::terraform {
 

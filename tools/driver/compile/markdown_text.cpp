@@ -1,4 +1,4 @@
-#include "tools/driver/editor/markdown_text.h"
+#include "tools/driver/compile/markdown_text.h"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@
 
 #include "ir/base/trim.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 namespace {
 
@@ -40,4 +40,4 @@ std::string code_block(std::string_view text, std::string_view language) {
   return fmt::format("{0}{1}\n{2}\n{0}", fence(text, 3), language, text);
 }
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

@@ -1,4 +1,4 @@
-#include "tools/driver/editor/cue/cue_origins.h"
+#include "tools/driver/secrets/cue_origins.h"
 
 #include "frontend/cue/eval/export.h"
 #include "frontend/cue/eval/expression.h"
@@ -6,9 +6,9 @@
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/syntax/children.h"
 #include "ir/cue/pending/boxing.h"
-#include "tools/driver/editor/cue/cue_values.h"
+#include "tools/driver/secrets/cue_values.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 namespace {
 
@@ -85,4 +85,4 @@ cue::Vertex* member_of_key(const cue::Node& node, const cue::Env* env) {
   return env != nullptr ? env->bound : nullptr;
 }
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

@@ -1,4 +1,4 @@
-#include "tools/driver/editor/cue/cue_secrets.h"
+#include "tools/driver/secrets/cue_secrets.h"
 
 #include <llvm/ADT/STLExtras.h>
 
@@ -8,10 +8,10 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/syntax/children.h"
 #include "passes/analysis/secret_classifier.h"
-#include "tools/driver/editor/cue/cue_origins.h"
-#include "tools/driver/editor/cue/cue_values.h"
+#include "tools/driver/secrets/cue_origins.h"
+#include "tools/driver/secrets/cue_values.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 namespace {
 
@@ -37,7 +37,8 @@ bool has_call(const cue::Node& node) {
 
 }  // namespace
 
-CueSecrets::CueSecrets(CueModel& model, const CueSecretTexts& texts) : cx_(model.context()), sources_(model, texts) {
+CueSecrets::CueSecrets(CueEvaluation& model, const CueSecretTexts& texts)
+    : cx_(model.context()), sources_(model, texts) {
   for (const cue::Package& package : model.packages().all)
     for (const cue::File& file : package.files) note_computations(*file.body);
 }
@@ -133,4 +134,4 @@ bool CueSecrets::copies_secret(const cue::Node& node, cue::Env* env, cue::Vertex
   return found;
 }
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

@@ -1,9 +1,9 @@
 // Follows the expressions of an evaluated specification to the values that they read.
 #pragma once
 
-#include "tools/driver/editor/cue/cue_model.h"
+#include "tools/driver/secrets/cue_evaluation.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 // Without definitions, which have no value, and what providers compute.
 std::vector<cue::Vertex*> cue_fields_below(cue::Context& cx, cue::Vertex& vertex);
@@ -20,4 +20,4 @@ cue::Vertex* cue_target(cue::Context& cx, const cue::Node& node, cue::Env* env, 
 // The member whose label it is, if it is the `k` of `for k, v` or of `[k=string]`.
 cue::Vertex* member_of_key(const cue::Node& node, const cue::Env* env);
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

@@ -1,4 +1,4 @@
-#include "tools/driver/editor/cue/cue_secret_uses.h"
+#include "tools/driver/secrets/cue_secret_uses.h"
 
 #include "frontend/cue/eval/export.h"
 #include "frontend/cue/eval/fields.h"
@@ -7,16 +7,16 @@
 #include "frontend/cue/spec/objects.h"
 #include "frontend/cue/syntax/children.h"
 #include "passes/analysis/secret_uses.h"
-#include "tools/driver/editor/cue/cue_origins.h"
-#include "tools/driver/editor/cue/cue_values.h"
+#include "tools/driver/secrets/cue_origins.h"
+#include "tools/driver/secrets/cue_values.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 namespace {
 
 class CueUseSearch {
  public:
-  CueUseSearch(CueModel& model, CueSecretTexts& out) : model_(model), out_(out) {}
+  CueUseSearch(CueEvaluation& model, CueSecretTexts& out) : model_(model), out_(out) {}
 
   void add_sinks(cue::Vertex& top) {
     for (cue::Vertex* field : cue_fields_below(cx_, top)) {
@@ -80,7 +80,8 @@ class CueUseSearch {
     // A path grows for ever in a cycle such as `a: a.b`.
     constexpr size_t kLongest = 8;
     cue::Vertex& view = cue_view(cx_, vertex);
-    if (view.is_object || path.size() > kLongest || !traced_.emplace(&vertex, path).second) return;
+    if (view.is_object || sources_.is_plain(vertex) || path.size() > kLongest || !traced_.emplace(&vertex, path).second)
+      return;
     cx_.check_limits({});
     // With a path, it is a document that the secret is decoded from.
     add_text(cue_scalar_value(cx_, vertex));
@@ -122,7 +123,7 @@ class CueUseSearch {
     }
   }
 
-  CueModel& model_;
+  CueEvaluation& model_;
   CueSecretTexts& out_;
   cue::Context& cx_ = model_.context();
   CueSecretSources sources_{model_, out_};
@@ -131,8 +132,8 @@ class CueUseSearch {
 
 }  // namespace
 
-void add_cue_secret_texts(CueModel& model, CueSecretTexts& out) {
+void add_cue_secret_texts(CueEvaluation& model, CueSecretTexts& out) {
   CueUseSearch(model, out).add_sinks(model.evaluator().root());
 }
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

@@ -4,14 +4,14 @@
 #include <llvm/ADT/DenseMap.h>
 #include <llvm/ADT/DenseSet.h>
 
-#include "tools/driver/editor/cue/cue_secret_sources.h"
+#include "tools/driver/secrets/cue_secret_sources.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
-// Only for use within CueModel::evaluate().
+// Only for use within Evaluator::run().
 class CueSecrets {
  public:
-  CueSecrets(CueModel& model, const CueSecretTexts& texts);
+  CueSecrets(CueEvaluation& model, const CueSecretTexts& texts);
 
   // A struct or a list is withheld as a whole only if its labels or its length may be secrets.
   bool is_withheld(cue::Vertex& vertex);
@@ -36,4 +36,4 @@ class CueSecrets {
   llvm::DenseSet<std::pair<cue::Vertex*, unsigned>> searched_;
 };
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

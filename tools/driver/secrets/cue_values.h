@@ -1,14 +1,14 @@
 // What is known of an evaluated CUE value: its schema, its type and its marks. Only for use within
-// CueModel::evaluate(). No result holds a value.
+// Evaluator::run(). No result holds a value.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "ir/value/marks.h"
-#include "tools/driver/editor/cue/cue_model.h"
+#include "tools/driver/secrets/cue_evaluation.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 // The vertex that has the fields: of a disjunction its default, else its first struct or list.
 cue::Vertex& cue_view(cue::Context& cx, cue::Vertex& vertex);
@@ -24,12 +24,12 @@ struct CueSchema {
   bool is_collection = false;                  // `block` is that of its elements
   bool sensitive = false;
 };
-CueSchema cue_schema(CueModel& model, cue::Vertex& vertex);
+CueSchema cue_schema(CueEvaluation& model, cue::Vertex& vertex);
 
 // Whether the labels of its fields are data of a marked value, which no result may list.
-bool cue_has_secret_labels(CueModel& model, cue::Vertex& vertex);
+bool cue_has_secret_labels(CueEvaluation& model, cue::Vertex& vertex);
 
-std::string cue_type_text(CueModel& model, cue::Vertex& vertex);
+std::string cue_type_text(CueEvaluation& model, cue::Vertex& vertex);
 
 struct CueMark {
   MarkSet mark = MarkSet::None;
@@ -38,9 +38,9 @@ struct CueMark {
 // A field can have marks from the value that it is given, and from being an attribute of an object.
 enum class CueMarksOf : uint8_t { Value, ValueAndPlace };
 // With one entry for each source, ephemeral ones first.
-std::vector<CueMark> cue_marks(CueModel& model, cue::Vertex& vertex, CueMarksOf what);
+std::vector<CueMark> cue_marks(CueEvaluation& model, cue::Vertex& vertex, CueMarksOf what);
 
 // "required, sensitive"
 std::string cue_attribute_flags(const SchemaAttribute& attribute);
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

@@ -6,27 +6,31 @@
 #include <string>
 
 #include "passes/analysis/secret_classifier.h"
-#include "tools/driver/editor/cue/cue_model.h"
+#include "tools/driver/secrets/cue_evaluation.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 // All environments share them: a secret of one may be an unused constant of another.
 using CueSecretTexts = std::set<std::string>;
 
-// Only for use within CueModel::evaluate().
+// Only for use within Evaluator::run().
 class CueSecretSources {
  public:
-  CueSecretSources(CueModel& model, const CueSecretTexts& texts);
+  CueSecretSources(CueEvaluation& model, const CueSecretTexts& texts);
 
   bool has(cue::Vertex& vertex);
+  // Whether `public_names` has the label of the vertex, or one above it.
+  bool is_plain(cue::Vertex& vertex) const { return is_listed(vertex, model_.secret_names.plain); }
   // Whether a known text is a part of `label`.
   bool is_in(llvm::StringRef label) const;
 
  private:
+  bool is_listed(const cue::Vertex& vertex, const std::set<std::string, std::less<>>& names) const;
+  passes::Suspicion suspicion_of_source(std::string_view path) const;
   void note_embeds(const cue::Node& node);
   passes::Suspicion suspicion_of_origin(cue::Vertex& vertex, const Value& value);
 
-  CueModel& model_;
+  CueEvaluation& model_;
   cue::Context& cx_;
   const CueSecretTexts& texts_;
   std::map<std::pair<FileId, uint32_t>, passes::Suspicion> embeds_;  // by the start of the attribute
@@ -34,4 +38,4 @@ class CueSecretSources {
 
 passes::Suspicion suspicion_of_labels(cue::Context& cx, cue::Vertex& vertex);
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

@@ -1,4 +1,4 @@
-#include "tools/driver/editor/cue/cue_secret_sources.h"
+#include "tools/driver/secrets/cue_secret_sources.h"
 
 #include <llvm/ADT/STLExtras.h>
 
@@ -7,10 +7,11 @@
 #include "frontend/cue/eval/pending.h"
 #include "frontend/cue/load/embed.h"
 #include "frontend/cue/syntax/children.h"
-#include "tools/driver/editor/cue/cue_origins.h"
-#include "tools/driver/editor/cue/cue_values.h"
+#include "ir/base/path.h"
+#include "tools/driver/secrets/cue_origins.h"
+#include "tools/driver/secrets/cue_values.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 passes::Suspicion suspicion_of_labels(cue::Context& cx, cue::Vertex& vertex) {
   if (vertex.parent == nullptr || vertex.is_object) return passes::Suspicion::None;
@@ -23,7 +24,7 @@ passes::Suspicion suspicion_of_labels(cue::Context& cx, cue::Vertex& vertex) {
   return passes::suspicion_of(name, outer);
 }
 
-CueSecretSources::CueSecretSources(CueModel& model, const CueSecretTexts& texts)
+CueSecretSources::CueSecretSources(CueEvaluation& model, const CueSecretTexts& texts)
     : model_(model), cx_(model.context()), texts_(texts) {
   for (const cue::Package& package : model.packages().all)
     for (const cue::File& file : package.files)
@@ -34,13 +35,27 @@ void CueSecretSources::note_embeds(const cue::Node& node) {
   if (const auto* field = node.get_if<cue::syntax::Field>())
     for (const cue::Attribute& attribute : field->attributes)
       if (const auto path = cue::embedded_path(attribute))
-        embeds_[{attribute.range.file, attribute.range.begin}] = passes::suspicion_of_path(path->text);
+        embeds_[{attribute.range.file, attribute.range.begin}] = suspicion_of_source(path->text);
   cue::for_each_child(node, [&](cue::Node& child) { note_embeds(child); });
+}
+
+bool CueSecretSources::is_listed(const cue::Vertex& vertex, const std::set<std::string, std::less<>>& names) const {
+  for (const cue::Vertex* at = &vertex; at != nullptr && !names.empty(); at = at->parent)
+    if (at->label.valid() && !at->label.is_index() && names.contains(cx_.syntax.name(at->label))) return true;
+  return false;
+}
+
+passes::Suspicion CueSecretSources::suspicion_of_source(std::string_view path) const {
+  if (model_.secret_names.plain.contains(path_basename(path))) return passes::Suspicion::None;
+  return model_.secret_names.secret.contains(path_basename(path)) ? passes::Suspicion::Password
+                                                                  : passes::suspicion_of_path(path);
 }
 
 bool CueSecretSources::has(cue::Vertex& vertex) {
   if (cue_has_secret_labels(model_, vertex)) return true;
   if (is_cue_compound(cue_view(cx_, vertex))) return false;
+  if (is_plain(vertex)) return !cue_marks(model_, vertex, CueMarksOf::ValueAndPlace).empty();
+  if (is_listed(vertex, model_.secret_names.secret)) return true;
   const Value value = cue_scalar_value(cx_, vertex);
   const passes::Suspicion suspicion = suspicion_of_labels(cx_, vertex);
   if (passes::is_named_secret(value, suspicion) || passes::is_named_secret(value, suspicion_of_origin(vertex, value)) ||
@@ -62,10 +77,12 @@ passes::Suspicion CueSecretSources::suspicion_of_origin(cue::Vertex& vertex, con
     of_path = embed->second;
   } else if (is_literal && cue::enclosing_object(vertex) == nullptr) {
     // A `secrets.cue` may also declare the resources that hold secrets.
-    of_path = passes::suspicion_of_path(model_.sources().name(origin->range.file));
+    of_path = suspicion_of_source(model_.sources().name(origin->range.file));
   }
   if (of_path == passes::Suspicion::None || !vertex.label.valid() || vertex.label.is_index()) return of_path;
-  return passes::suspicion_of(cx_.syntax.name(vertex.label), of_path);
+  // `stage: "dev"` in a `secrets.cue` must not make a secret of every `"dev"`.
+  const std::string_view name = cx_.syntax.name(vertex.label);
+  return passes::names_context(name) ? passes::Suspicion::None : passes::suspicion_of(name, of_path);
 }
 
 bool CueSecretSources::is_in(llvm::StringRef label) const {
@@ -74,4 +91,4 @@ bool CueSecretSources::is_in(llvm::StringRef label) const {
       texts_, [&](const std::string& text) { return text.size() >= kShortest && label.contains_insensitive(text); });
 }
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver

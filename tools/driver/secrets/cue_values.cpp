@@ -1,4 +1,4 @@
-#include "tools/driver/editor/cue/cue_values.h"
+#include "tools/driver/secrets/cue_values.h"
 
 #include <algorithm>
 
@@ -15,13 +15,13 @@
 #include "frontend/cue/gen/schema_writer.h"
 #include "frontend/cue/spec/arguments.h"
 #include "frontend/cue/spec/objects.h"
-#include "tools/driver/editor/markdown_text.h"
+#include "tools/driver/compile/markdown_text.h"
 
-namespace pravo::driver::editor {
+namespace pravo::driver {
 
 namespace {
 
-const SchemaBlock* cue_object_schema(CueModel& model, const cue::SpecDefinition& definition) {
+const SchemaBlock* cue_object_schema(CueEvaluation& model, const cue::SpecDefinition& definition) {
   using Kind = cue::ObjectKind;
   if (definition.schema != nullptr || definition.kind > Kind::Ephemeral) return definition.schema;
   const ProviderSchema* provider = model.provider_schema(definition.provider);
@@ -52,7 +52,7 @@ std::string cue_kinds_text(cue::Context& cx, cue::Vertex& place) {
 }
 
 // Not one whose fields a schema names.
-bool is_marked_struct(CueModel& model, cue::Vertex& vertex) {
+bool is_marked_struct(CueEvaluation& model, cue::Vertex& vertex) {
   cue::Context& cx = model.context();
   cue::Vertex* object = vertex.is_object ? nullptr : cue::enclosing_object(vertex);
   if (object == nullptr) return false;
@@ -72,7 +72,7 @@ bool is_marked_struct(CueModel& model, cue::Vertex& vertex) {
 // never lowered, nor is a specification with an error.
 class CueMarkFinder {
  public:
-  explicit CueMarkFinder(CueModel& model) : model_(model), cx_(model.context()) {}
+  explicit CueMarkFinder(CueEvaluation& model) : model_(model), cx_(model.context()) {}
 
   void visit_value(cue::Vertex& place, int depth = 0) {
     if (!seen_.insert(&place).second) return;
@@ -152,7 +152,7 @@ class CueMarkFinder {
       found.push_back({mark, std::move(origin)});
   }
 
-  CueModel& model_;
+  CueEvaluation& model_;
   cue::Context& cx_;
   llvm::DenseSet<const void*> seen_;
   llvm::DenseSet<const void*> seen_places_;
@@ -175,7 +175,7 @@ std::vector<const cue::SpecDefinition*> cue_definitions(cue::Context& cx, cue::V
   return out;
 }
 
-CueSchema cue_schema(CueModel& model, cue::Vertex& vertex) {
+CueSchema cue_schema(CueEvaluation& model, cue::Vertex& vertex) {
   CueSchema out;
   if (vertex.is_object) {
     out.block = cue_object_schema(model, cue::object_definition(vertex));
@@ -201,7 +201,7 @@ CueSchema cue_schema(CueModel& model, cue::Vertex& vertex) {
   return out;
 }
 
-bool cue_has_secret_labels(CueModel& model, cue::Vertex& vertex) {
+bool cue_has_secret_labels(CueEvaluation& model, cue::Vertex& vertex) {
   if (vertex.is_object) return false;
   // A copy of an object's argument refers to the fields of the original.
   llvm::SetVector<cue::Vertex*> originals;
@@ -217,7 +217,7 @@ bool cue_has_secret_labels(CueModel& model, cue::Vertex& vertex) {
   return false;
 }
 
-std::string cue_type_text(CueModel& model, cue::Vertex& place) {
+std::string cue_type_text(CueEvaluation& model, cue::Vertex& place) {
   cue::Context& cx = model.context();
   cue::Vertex& vertex = cue_view(cx, place);
   if (vertex.is_object) {
@@ -247,7 +247,7 @@ std::string cue_type_text(CueModel& model, cue::Vertex& place) {
   return vertex.is_list ? fmt::format("[{}]", list) : fmt::format("{{{}}}", list);
 }
 
-std::vector<CueMark> cue_marks(CueModel& model, cue::Vertex& vertex, CueMarksOf what) {
+std::vector<CueMark> cue_marks(CueEvaluation& model, cue::Vertex& vertex, CueMarksOf what) {
   CueMarkFinder finder(model);
   finder.visit_value(vertex);
   if (what == CueMarksOf::ValueAndPlace) finder.visit_place(vertex);
@@ -266,4 +266,4 @@ std::string cue_attribute_flags(const SchemaAttribute& attribute) {
   return fmt::format("{}", fmt::join(flags, ", "));
 }
 
-}  // namespace pravo::driver::editor
+}  // namespace pravo::driver
