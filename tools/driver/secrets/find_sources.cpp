@@ -1,6 +1,7 @@
 #include "tools/driver/secrets/find_sources.h"
 
 #include "tools/driver/compile/root_description.h"
+#include "tools/driver/secrets/cue_constants.h"
 
 namespace pravo::driver {
 
@@ -10,6 +11,7 @@ passes::SecretSources find_secret_sources(const Compilation& compilation, const 
       {*compilation.program, schemas},
       compilation.described ? compilation.described->root.secret_names : description_of(directory)->secret_names};
   set_secret_inputs(out, compilation.inputs, compilation.sources);
+  add_secret_constants(compilation, schemas, out);
   return out;
 }
 

@@ -7,6 +7,7 @@
 
 #include "ir/functions/functions.h"
 #include "ir/ops/plain_ops.h"
+#include "passes/analysis/secret_sources.h"
 #include "runtime/show/diff.h"
 
 namespace pravo::runtime {
@@ -25,9 +26,40 @@ SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSourc
     }
     add_secret(text);
   };
+  if (sources == nullptr) return;
+  for (const auto& [text, outline] : sources->constants) {
+    constants_.insert(text);
+    add_outline(text, outline);
+    add_secret(text);
+  }
+}
+
+Value SecretRecorder::mark_constants(const Value& value) const {
+  if (constants_.empty()) return value;
+  const auto is_secret = [&](std::string_view text) { return constants_.contains(text); };
+  return value.transform([&](std::span<const PathStep>, const Value& part) {
+    const bool has_secret =
+        is_keyed(part) ? std::ranges::any_of(part.keys().all(), is_secret) : is_secret(scalar_text(part));
+    return has_secret ? part.with_marks(MarkSet::Sensitive) : part;
+  });
 }
 
 Value SecretRecorder::mark(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
+  const OpKind kind = body.inst(id).kind;
+  if (constants_.empty() || (kind != OpKind::Cue && kind != OpKind::ProviderCall) || value.is_compound())
+    return mark_result(body, id, operands, value);
+  std::vector<Value> marked;
+  std::vector<const Value*> references;
+  marked.reserve(operands.size());
+  MarkSet added = MarkSet::None;
+  for (const Value* operand : operands) {
+    references.push_back(&marked.emplace_back(mark_constants(*operand)));
+    if (marked.back().deep_marks() != operand->deep_marks()) added = MarkSet::Sensitive;
+  }
+  return mark_result(body, id, references, value.with_marks(added));
+}
+
+Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
   const Inst& inst = body.inst(id);
   // Else all that `var.password == null` selects would be withheld.
   if (value.kind() == ValueKind::Bool) return value.without_marks(MarkSet::Sensitive);

@@ -16,6 +16,8 @@ class SecretRecorder {
   // A ValueMarker.
   Value mark(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value);
   Value mark_input(const Value& value, passes::Suspicion suspicion) { return marker_.mark_input(value, suspicion); }
+  // With marks on SecretSources::constants, which evaluation does not pass to mark().
+  Value mark_constants(const Value& value) const;
   // Another root has declared it, so `nonsensitive` does not release it here.
   Value mark_foreign(const Value& value);
   bool holds_secret(std::string_view text) const {
@@ -28,6 +30,7 @@ class SecretRecorder {
   void finish();
 
  private:
+  Value mark_result(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value);
   bool is_public(std::string_view text) const { return neighbours_.contains(text) && !flow_.secrets.contains(text); }
   void add_secret(const std::string& text);
   void add_outline(const std::string& text, const std::string& outline);
@@ -39,6 +42,7 @@ class SecretRecorder {
   EvalHost& host_;
   SecretFlow& flow_;
   passes::SecretMarker marker_;
+  TextSet constants_;
   TextSet sources_;     // secrets as a whole, which get no outline
   TextSet neighbours_;  // marked only because a function has put them into one collection with a secret
   SecretCopies copies_;

@@ -137,7 +137,7 @@ class SecretTrace final : private EffectSource {
   Value value_of(const Evaluated& result) {
     if (result.failed()) interpreter_.report(result.fault, flow_.failures);
     recorder_.record(result.value);
-    return result.ready() ? result.value : Value::unknown().with_marks(MarkSet::Sensitive);
+    return result.ready() ? recorder_.mark_constants(result.value) : Value::unknown().with_marks(MarkSet::Sensitive);
   }
 
   uint32_t instance_id(ModuleInstance& module, uint32_t resource, uint32_t row) {
