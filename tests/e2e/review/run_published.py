@@ -86,7 +86,7 @@ class Published(ProjectCase):
         self.write(text % ("", ""))
         self.assertRegex(self.comment(), r"(?s)u:\(withheld 1\)@db\?sslmode=require.*ufw enable")
         self.assertNotIn("withheld 2", self.comment())
-        self.assertNotIn("ufw", self.comment(TF_VAR_db_password="rotated"))
+        self.assertIn("ufw", self.comment(TF_VAR_db_password="rotated"))
 
     def test_an_old_password_that_extends_a_public_word(self):
         self.write(PASSWORD + data("a", 'input = ["admin", var.db_password]'))
@@ -112,7 +112,7 @@ class Published(ProjectCase):
         self.write(f"locals {{ all = {json.dumps(values)} }}\n" + data("a", "input = local.all"))
         self.assertNotIn("withheld", self.comment())
 
-    def test_old_values_are_withheld_only_downstream_of_a_secret(self):
+    def test_an_unread_sensitive_output_hides_no_old_value(self):
         text = READER + data("a", f'input = [{OUTPUTS}.vpc, "%s reader"]') + data("b", 'input = "%s other"')
         self.write({"up/main.tf": 'output "vpc" { value = "main network" }\n', "main.tf": text % ("former", "former")})
         self.apply(cwd="up")
@@ -121,9 +121,7 @@ class Published(ProjectCase):
         self.assertNotIn("withheld", self.comment())
         self.write("up/more.tf", block('output "o"', f'value = "{SECRET}"', "sensitive = true"))
         self.apply(cwd="up")
-        comment = self.comment()
-        self.assertEqual([w in comment for w in ("former reader", "new reader", "former other", "1 as old values")],
-                         [False, True, True, True])
+        self.assertNotIn("withheld", self.comment())
 
     def test_only_added_secrets_are_listed(self):
         self.write(data("a", 'input = sensitive("one")'))

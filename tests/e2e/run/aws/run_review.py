@@ -27,6 +27,13 @@ class Review(interrupted_network.OnSlowNetwork):
         self.assertNotIn(SECRET, self.says("apply -auto-approve", "1 imported", TF_VAR_p=SECRET) + self.state_text())
         self.assertEqual(self.client("ssm").get_parameter(Name="db", WithDecryption=True)["Parameter"]["Value"], SECRET)
 
+    def test_a_plain_parameter_hides_no_other_value(self):
+        self.start('variable "tier" { default = "production" }\n' +
+                   block('resource "aws_ssm_parameter" "a"', 'name = "a"', 'type = "String"', "value = var.tier") +
+                   block('resource "aws_sqs_queue" "a"', 'name = "ci-${var.tier}"'))
+        self.pravoc("plan", "-out=saved")
+        self.assertNotIn("withheld", self.says("show -markdown saved", "ci-production", "adds to the state (1)"))
+
     def test_the_free_text_of_a_candidate(self):
         self.start(block('resource "aws_iam_role" "a"', 'name = "app"', 'assume_role_policy = "{}"'))
         self.assertTrue(self.network.interrupt(

@@ -1,0 +1,154 @@
+#!/usr/bin/env python3
+"""What the state records of hidden values, the weaker rule without that record, and the list of sources."""
+import json
+import unittest
+
+from plans import data
+from project_case import ProjectCase, block
+
+SECRET = "marmot glacier"
+PASSWORD = 'variable "db_password" {}\n'
+SPECIFICATION = 'package app\nimport "pravo.dev/providers/terraform.io/builtin/terraform"\n$tf: terraform.#Provider\n'
+
+
+class Reviewed(ProjectCase):
+    def setUp(self):
+        super().setUp()
+        self.environment["TF_VAR_db_password"] = SECRET
+
+    def comment(self, *arguments, **options):
+        self.pravoc("plan", "-out=saved", *arguments, **options)
+        text = self.out("show", "-markdown", "saved")
+        self.assertNotIn("marmot", text + self.out("show", "-html", "saved"))
+        return text
+
+
+class Records(Reviewed):
+    def test_a_record_has_only_what_the_review_shows(self):
+        self.write(PASSWORD + data("a", 'input = "as ${var.db_password}"') + data("b", 'input = "plain"'))
+        self.apply()
+        self.assertEqual([json.loads(self.instances(name)[0]["pravo_hidden"]) for name in "ab"],
+                         [{"input": "as (withheld)"}, {}])
+
+    def test_it_follows_a_move_and_an_ignored_change(self):
+        self.write(PASSWORD + data("a", "input = var.db_password"))
+        self.apply()
+        self.write(data("b", 'input = "other"', block("lifecycle", "ignore_changes = [input]")) +
+                   block("moved", "from = terraform_data.a", "to = terraform_data.b"))
+        self.apply()
+        self.write("")
+        self.assertIn("terraform_data.b", self.comment())
+
+    def test_a_secret_key_and_a_copy_that_only_the_apply_computes(self):
+        self.write(PASSWORD + data("a", "for_each = toset([var.db_password])") + data("b", "input = var.db_password") +
+                   data("c", "input = base64gzip(terraform_data.b.output)"))
+        self.apply()
+        self.write("")
+        self.assertNotIn("H4sI", self.comment())
+
+    def test_a_guess_hides_no_equal_text_elsewhere(self):
+        text = data("a", 'input = file("read-secrets.json")') + data(
+            "b", 'input = jsonencode({ Version = "2012-10-17", Action = "%s" })')
+        self.write({"read-secrets.json": '{\n  "Version": "2012-10-17"\n}\n', "main.tf": text % "former"})
+        self.apply()
+        self.write(text % "latter")
+        self.assertIn('"former" -> "latter"', self.comment())
+        self.assertNotIn("<details>", self.comment())
+
+
+class WithoutRecord(Reviewed):
+    def apply_as_terraform(self, text):
+        self.write(text)
+        self.apply()
+        state = self.state()
+        for resource in state["resources"]:
+            del resource["instances"][0]["pravo_hidden"]
+        self.write("terraform.tfstate", json.dumps(state, indent=2) + "\n")
+
+    def test_both_sides_of_a_secret_are_hidden(self):
+        text = PASSWORD + data("a", 'input = { a = var.db_password, b = "%s" }')
+        self.apply_as_terraform(text % "former2")
+        self.write(text % "latter2")
+        self.assertIn('"former2" -> "latter2"', self.comment(TF_VAR_db_password="marmot rotated"))
+
+    def test_a_destroy_shows_only_what_identifies_the_object(self):
+        self.apply_as_terraform(PASSWORD + data("a", "input = { endpoint = var.db_password }"))
+        self.write("")
+        self.assertRegex(self.comment(), r"(?s)id += \"[0-9a-f-]{36}.*1 as old values")
+
+    def test_the_next_change_records_all_objects(self):
+        self.apply_as_terraform(data("a", 'input = "former value"'))
+        before = self.state_text()
+        self.apply()
+        self.assertEqual(self.state_text(), before)
+        self.write("b.tf", data("b"))
+        self.apply()
+        self.write("")
+        self.assertIn("former value", self.comment())
+
+
+class Sources(Reviewed):
+    def test_a_variable_that_is_used_as_a_secret(self):
+        self.write({"terraform.tfvars": f'mail = "{SECRET}"\n', "m/main.tf": 'variable "v" { sensitive = true }\n'})
+        for use in (data("b", "input = { password = var.mail }"), block('module "m"', 'source = "./m"', "v = var.mail"),
+                    data("b", "input = { password = one(compact(flatten([var.mail]))) }")):
+            self.write('variable "mail" {}\n' + data("a", 'input = "relay ${var.mail}"') + use)
+            self.assertRegex(self.comment(), r"(?s)relay \(withheld 1\).*Taken for secrets: .*`mail`")
+
+    def test_the_settings_correct_each_guess_that_a_review_names(self):
+        self.write({"REVISION": "release-candidate\n", "secrets.auto.tfvars": 'tier = "platinum"\n', "main.tf": (
+            f'variable "page_token" {{ default = "first-page" }}\nvariable "tier" {{}}\nlocals {{ x = "{SECRET}" }}\n' +
+            data("a", 'input = [var.page_token, trimspace(file("REVISION")), var.tier, local.x]')),
+            "pravoc.hcl": 'secret_names = ["x"]\n'})
+        self.assertIn("`REVISION`, `page_token`, `secrets.auto.tfvars`", self.comment())
+        self.write("pravoc.hcl", 'secret_names = ["x"]\npublic_names = ["REVISION", "page_token", "secrets.auto.tfvars"]')
+        self.assertRegex(self.comment(), "(?s)first-page.*release-candidate.*platinum")
+
+    def test_no_setting_shows_a_declared_secret(self):
+        self.write({"pravoc.hcl": 'public_names = ["db_password", "output"]\n',
+                    "main.tf": 'variable "db_password" { sensitive = true }\n' + data("a", "input = var.db_password")})
+        self.apply()
+        self.write("b.tf", data("b", "input = terraform_data.a.output"))
+        self.assertIn("terraform_data.b", self.comment())
+
+    def test_the_settings_correct_a_specification(self):
+        self.write({"pravoc.hcl": 'secret_names = ["_x"]\n', "main.cue": SPECIFICATION + (
+            f'_page_token: "first-page"\n_x: "{SECRET}"\n'
+            'a: $tf.#Resource.terraform_data & {input: ["at \\(_page_token)", "as \\(_x)"]}\n')})
+        self.assertNotIn("first-page", self.comment())
+        self.write("pravoc.hcl", 'secret_names = ["_x"]\npublic_names = ["_page_token"]\n')
+        self.assertIn("at first-page", self.comment())
+
+    def test_the_id_of_an_import(self):
+        self.write(PASSWORD + data("a") + block("import", "to = terraform_data.a", 'id = "app/${var.db_password}"'))
+        self.assertIn("terraform_data.a", self.comment())
+        self.assertNotIn("marmot", self.out("show", "-summary", "saved"))
+
+    def test_a_secret_that_a_root_passes_on(self):
+        def reader(name):
+            return block('data "terraform_remote_state" "up"', 'backend = "local"',
+                         f'config = {{ path = "../{name}/terraform.tfstate" }}') + (
+                "locals { up = data.terraform_remote_state.up.outputs }\n")
+
+        self.write({"c/main.tf": reader("b") + data("a", "input = local.up.o"),
+                    "b/m/main.tf": 'variable "v" {}\noutput "a" { value = var.v.a }\n',
+                    "a/main.tf": 'variable "p" { sensitive = true }\noutput "host" { value = "h" }\n' +
+                    block('output "p"', "value = var.p", "sensitive = true")})
+        for value in ("urlencode(A)", "length(B) > 1 ? A : null", '{ for k in ["a"] : k => A }', "module.m.a",
+                      "merge({ a = A }, { b = B }).a", "[{ a = A, b = B }][*].a", "[A, sha256(B)]"):
+            for first, second in (("p", "host"), ("host", "p")):
+                text = block('output "o"', f"value = {value}") + block('module "m"', 'source = "./m"', "v = {a=A, b=B}")
+                self.write("b/main.tf", reader("a") + text.replace("A", f"local.up.{first}").replace(
+                    "B", f"local.up.{second}"))
+                self.assertEqual("c/main.tf" in self.says("check -compact ./..."), first == "p", value)
+
+    def test_a_message_keeps_the_words_of_an_ephemeral_resource(self):
+        self.write("main.cue", 'package shop\nimport "pravo.dev/providers/hashicorp/vault"\n$v: vault.#Provider\n'
+                   'login: $v.#Ephemeral.vault_kv_secret_v2 & {mount: "secret", name: "orders"}\n' + "".join(
+                       f'{name}: $v.#Resource.vault_kv_secret_v2 & {{mount: "apps", name: "shared"}}\n'
+                       for name in ("orders", "billing")))
+        self.assertNotIn("...", self.says("check -compact", "`orders` and `billing`", code=None))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,117 @@
+#!/usr/bin/env python3
+# ctest-labels: core services
+# ctest-timeout: 1800
+"""Two histories that differ only in their secrets publish the same text, with both sides of each public change.
+
+Secrets and public values are spelt alike, and a source is deleted together with its last reader.
+"""
+import functools
+import random
+import re
+import string
+import tempfile
+import unittest
+
+from harness import Project
+from project_case import block
+from sampling import sample_size
+
+VOLATILE = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\d{4}-\d\d-\d\dT[\d:]+Z|sha256-[\w+/=]+")
+
+
+class Terraform:
+    sources = ("var.db_password", "var.mail", "local.api_token", 'trimspace(file("token.txt"))')
+    transforms = ("%s", "%s", "upper(%s)", "base64encode(%s)", "[for x in [%s] : x][0]")
+    shapes = ('"run PUBLIC with ${SECRET}"', 'jsonencode([{ a = "PUBLIC", b = SECRET }])', '["PUBLIC", SECRET]',
+              'base64gzip("set -e\\nstart PUBLIC\\nenter ${SECRET}\\n")', '{ a = "PUBLIC", endpoint = SECRET }',
+              'yamlencode({ a = "PUBLIC", b = SECRET })', 'toset(["PUBLIC", SECRET])')
+
+    @staticmethod
+    def files(values, secrets):
+        text = "".join(block(f'output "{name}"', f"value = {value}") if name.startswith("o") else
+                       block(f'resource "terraform_data" "{name}"', f"input = {value}")
+                       for name, value in values.items())
+        used = [source in text for source in Terraform.sources]
+        head = ('variable "db_password" {}\n', 'variable "mail" {}\n', f'locals {{ api_token = "{secrets[2]}" }}\n')
+        return {"main.tf": text + "".join(line for line, is_used in zip(head, used) if is_used),
+                "terraform.tfvars": f'db_password = "{secrets[0]}"\n' * used[0], "token.txt": secrets[3],
+                "secrets.auto.tfvars": f'mail = "{secrets[1]}"\n' * used[1]}
+
+
+class Specification:
+    sources = ("_db_password", "_secrets.mail", "_mail")
+    transforms = ("%s", "%s", "strings.TrimSpace(%s)", "[for x in [%s] {x}][0]")
+    shapes = ('"run PUBLIC with \\(SECRET)"', 'json.Marshal([{a: "PUBLIC", b: SECRET}])', '["PUBLIC", SECRET]',
+              '"set -e\\nstart PUBLIC\\nenter \\(SECRET)\\n"', '{a: "PUBLIC", endpoint: strings.ToUpper(SECRET)}',
+              '{a: "PUBLIC", b: "\\(strings.ToUpper(SECRET)) at \\(first.id)"}')
+
+    @staticmethod
+    def files(values, secrets):
+        text = "".join(f"{name}: pravo.#Output & {{value: {value}}}\n" if name.startswith("o") else
+                       f"{name}: $tf.#Resource.terraform_data & {{input: {value}}}\n" for name, value in values.items())
+        lines = [f'{source.replace(".", ": ")}: "{secret}"\n' * (source in text)
+                 for source, secret in zip(Specification.sources, secrets)]
+        imports = "".join(f'import "{path}"\n' for path in ("strings", "encoding/json", "pravo.dev/pravo")
+                          if path.split("/")[-1] + "." in text)
+        return {"secrets.cue": "package app\n" + lines[2], "main.cue": (
+            f'package app\nimport "pravo.dev/providers/terraform.io/builtin/terraform"\n{imports}'
+            f"$tf: terraform.#Provider\nfirst: $tf.#Resource.terraform_data\n{text}{lines[0]}{lines[1]}")}
+
+
+def word(rng):
+    return "".join(rng.choices(string.ascii_lowercase, k=9)) + rng.choice(["", "7", "_24"])
+
+
+def history(language, seed, twin):
+    """The published texts, and the public words that they lack."""
+    rng, hidden = random.Random(seed), random.Random(f"{seed} {twin}")
+    secrets, blocks, texts, missing = [word(hidden) for _ in language.sources], {}, [], []
+    with tempfile.TemporaryDirectory() as directory:
+        project = Project(directory + "/root")
+        for step in range(4):
+            before = {public for _, _, public in blocks.values()}
+            secrets = [word(hidden) if rng.random() < 0.3 else secret for secret in secrets]
+            blocks = {name: (shape, '"none"' if rng.random() < 0.2 else secret, rng.choice([public, word(rng)]))
+                      for name, (shape, secret, public) in blocks.items() if rng.random() < 0.7}
+            for index in range(2):
+                secret = rng.choice(language.transforms) % rng.choice(language.sources)
+                blocks[f"{rng.choice('rro')}{step}{index}"] = (rng.choice(language.shapes), secret, word(rng))
+            project.write(language.files({name: shape.replace("PUBLIC", public).replace("SECRET", secret)
+                                          for name, (shape, secret, public) in blocks.items()}, secrets))
+            project.run("plan", "-out=saved")
+            changed = before ^ {public for _, _, public in blocks.values()}
+            for view in ("show -markdown saved", "show -html saved", "plan -markdown ./...", "show -summary saved",
+                         "plan ./...", "plan -json ./..."):
+                text = project.says(view)
+                texts += VOLATILE.sub("", text.replace(directory, "")).splitlines()
+                if "-markdown" in view or "-html" in view:
+                    missing += [(seed, step, view, public) for public in changed if public not in text]
+            project.run("apply", rng.choice(["saved", "-auto-approve"]))
+    return texts, missing
+
+
+@functools.cache
+def twins(language):
+    return [[history(language, seed, twin) for twin in "ab"] for seed in range(sample_size(100))]
+
+
+class Twins:
+    def test_no_text_depends_on_a_secret(self):
+        for seed, ((first, _), (second, _)) in enumerate(twins(self.language)):
+            for one, other in zip(first, second, strict=True):
+                self.assertEqual(one, other, seed)
+
+    def test_each_changed_public_value_is_shown(self):
+        self.assertEqual([missing[0] for (_, missing), _ in twins(self.language) if missing], [])
+
+
+class InTerraform(Twins, unittest.TestCase):
+    language = Terraform
+
+
+class InCue(Twins, unittest.TestCase):
+    language = Specification
+
+
+if __name__ == "__main__":
+    unittest.main()
