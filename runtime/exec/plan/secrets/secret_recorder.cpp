@@ -8,6 +8,7 @@
 #include "ir/functions/functions.h"
 #include "ir/ops/plain_ops.h"
 #include "passes/analysis/secret_sources.h"
+#include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
 
 namespace pravo::runtime {
@@ -26,6 +27,8 @@ SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSourc
     }
     add_secret(text);
   };
+  for (const auto& body : program.bodies)
+    body->insts.each([&](InstId, const Inst& inst) { has_nonsensitive_ |= inst.kind == OpKind::MarkRemove; });
   if (sources == nullptr) return;
   for (const auto& [text, outline] : sources->constants) {
     constants_.insert(text);
@@ -76,6 +79,7 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
     for (const Value* operand : operands) add_neighbours(*operand, false);
   if (any(value.marks()) && value.kind() == ValueKind::String)
     if (const auto outline = outline_of(inst, operands)) add_outline(scalar_text(value), *outline);
+  if (inst.kind == OpKind::Variable && any(inst.marks)) add_declared(value.with_marks(MarkSet::Sensitive));
   Value marked = marker_(body, id, operands, value);
   const bool is_plain_variable = inst.kind == OpKind::Variable && !any(inst.marks);
   // Its type may be a set.
@@ -83,6 +87,11 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
     add_neighbours(marked, false);
   record(marked, inst.kind == OpKind::Variable && any(inst.marks));
   return marked;
+}
+
+void SecretRecorder::add_declared(const Value& value) {
+  if (!has_nonsensitive_ || !any(value.deep_marks())) return;
+  for (const Str& text : secret_texts({&value, 1})) foreign_.add(Value::string(text.view()));
 }
 
 Value SecretRecorder::mark_foreign(const Value& value) {

@@ -20,6 +20,8 @@ class SecretRecorder {
   Value mark_constants(const Value& value) const;
   // Another root has declared it, so `nonsensitive` does not release it here.
   Value mark_foreign(const Value& value);
+  // Nor does it release a copy of the marked parts of this value.
+  void add_declared(const Value& value);
   bool holds_secret(std::string_view text) const {
     return flow_.secrets.contains(text) || copies_.find(text) != nullptr;
   }
@@ -47,6 +49,7 @@ class SecretRecorder {
   TextSet neighbours_;  // marked only because a function has put them into one collection with a secret
   SecretCopies copies_;
   SecretCopies foreign_;
+  bool has_nonsensitive_ = false;
   std::map<std::pair<uint64_t, uint64_t>, Value> recorded_;  // by Value::bits()
 };
 

@@ -221,6 +221,7 @@ class SecretTrace final : private EffectSource {
     if (row >= rows.size() || rows[row].value.kind() != ValueKind::Object)
       return {EffectResult::State::Ready, Value::unknown(), 0};
     const Value& object = rows[row].value;
+    if (!passes::is_plain_parameter(program_.text(info.type), object, "value")) recorder_.add_declared(object);
     return {EffectResult::State::Ready,
             with_.walk.reads_other_state(info)
                 ? remote_.mark(instance_address(with_.interpreter, *walked, resource, row), object)
