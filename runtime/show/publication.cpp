@@ -34,15 +34,17 @@ std::vector<std::string_view> instance_keys(const InstanceAddress& address) {
 // Redacts the changes of a plan, and notes for its apply what was hidden.
 class PlanRedactor {
  public:
-  PlanRedactor(Plan& plan, SecretFlow& flow, bool is_published, SecretCopies known = {})
+  PlanRedactor(Plan& plan, SecretFlow& flow, bool is_published, SecretCopies declared = {})
       : plan_(plan),
         flow_(flow),
         is_published_(is_published),
         hidden_(plan.review.hidden.emplace()),
-        secrets_{flow, std::move(known)} {
+        secrets_{flow, {}, std::move(declared)} {
     for (const std::string& text : flow.secrets)
       if (!flow.outlines.contains(text) && !flow.released.contains(text)) secrets_.copies.add(Value::string(text));
   }
+
+  const SecretCopies& declared() const { return secrets_.declared; }
 
   void run() {
     for (const InstanceChange& change : plan_.changes) add_object(change, false);
@@ -105,7 +107,9 @@ class PlanRedactor {
     if (!is_configured) return add_old_keys(change.address, old);
     std::vector<Value> positions;
     for (int64_t position = 0; const std::string_view key : instance_keys(change.address)) {
-      if (flow_.secrets.contains(key) && !passes::is_identifier_text(key)) flow_.keys.emplace(key);
+      if ((flow_.secrets.contains(key) && !passes::is_identifier_text(key)) ||
+          (!flow_.is_traced && declared().find(key) != nullptr))
+        flow_.keys.emplace(key);
       if (!key.empty() && flow_.keys.contains(key)) positions.push_back(Value::number(position));
       ++position;
     }
@@ -119,7 +123,8 @@ class PlanRedactor {
     for (size_t i = 0; i < keys.size(); ++i) {
       const bool was_hidden = positions != nullptr && positions->is_compound() &&
                               std::ranges::count(positions->elements(), std::to_string(i), scalar_text) > 0;
-      if (was_hidden || (record.kind() != ValueKind::Object && secrets_.copies.find(keys[i]) != nullptr))
+      if (was_hidden || declared().find(keys[i]) != nullptr ||
+          (record.kind() != ValueKind::Object && secrets_.copies.find(keys[i]) != nullptr))
         flow_.keys.emplace(keys[i]);
     }
   }
@@ -185,18 +190,16 @@ Diagnostic MessageRedactor::shown(Diagnostic d) const {
 void record_hidden_parts(Plan& plan, SecretFlow& flow) { PlanRedactor(plan, flow, /*is_published=*/false).run(); }
 
 void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers) {
-  PlanRedactor(plan, flow, /*is_published=*/true, flow.is_traced ? SecretCopies() : declared_secrets(plan, providers))
-      .run();
+  PlanRedactor redactor(plan, flow, /*is_published=*/true, declared_secrets(plan, providers));
+  redactor.run();
   Redactions& out = plan.review.redactions;
   out.is_present = true;
   // Most plans have no such text.
-  std::unique_ptr<const SecretCopies> declared;
   std::unique_ptr<const MessageRedactor> messages;
   const auto add_text = [&](const std::string& text, std::string_view address) {
-    if (!declared) declared = std::make_unique<SecretCopies>(declared_secrets(plan, providers));
     if (!messages) messages = std::make_unique<MessageRedactor>(flow, out.keys);
     std::string shown =
-        declared->find(text) != nullptr ? std::string(SecretFilter::kShown) : messages->shown(text, address);
+        redactor.declared().find(text) != nullptr ? std::string(SecretFilter::kShown) : messages->shown(text, address);
     if (shown != text) out.texts.emplace(text, std::move(shown));
   };
   for_each_plan_message(plan, add_text);

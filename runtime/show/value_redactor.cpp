@@ -75,7 +75,14 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
   for (const Value* side : {&change_.before, &change_.after})
     for (size_t i = 0; any(side->deep_marks()) && is_keyed(*side) && i < side->length(); ++i)
       if (!passes::is_plain_parameter(change_.type, *side, side->key(i)))
-        for (const Str& text : secret_texts({&side->element(i), 1})) own_.add(Value::string(text.view()));
+        for (const Str& text : secret_texts({&side->element(i), 1})) add_own_secret(text);
+}
+
+void ValueRedactor::add_own_secret(std::string_view text) {
+  constexpr size_t kShortest = 5;
+  constexpr size_t kShortestCopy = 8;
+  own_.add(Value::string(text));
+  if (text.size() >= kShortest && text.size() < kShortestCopy) short_.emplace(text);
 }
 
 std::pair<Value, Value> ValueRedactor::redact() {
@@ -167,9 +174,12 @@ bool ValueRedactor::is_public(std::string_view text, const Place& place) const {
 }
 
 bool ValueRedactor::is_copy(std::string_view text) const {
-  return outlines_.contains(text) || own_.find(text) != nullptr ||
-         ((has_secrets_ || !secrets_.flow.is_traced || (change_.record.is_null() && !change_.before.is_null())) &&
-          secrets_.copies.find(text) != nullptr);
+  if (outlines_.contains(text) || own_.find(text) != nullptr || secrets_.declared.find(text) != nullptr ||
+      std::ranges::any_of(short_, [&](const std::string& one) { return text.find(one) != std::string_view::npos; }))
+    return true;
+  const bool is_unrecorded = change_.record.is_null() && !change_.before.is_null();
+  return (has_secrets_ || is_unrecorded) &&
+         (secrets_.flow.secrets.contains(text) || secrets_.copies.find(text) != nullptr);
 }
 
 Value ValueRedactor::scalar(const Value& value, Place place) {
@@ -193,7 +203,8 @@ Value ValueRedactor::scalar(const Value& value, Place place) {
   if (std::optional<Value> parts = document(text, place)) {
     if (parts->as_string() != text) return *parts;
     // A secret may span several parts.
-    return is_given || own_.find(text) == nullptr ? value : withhold(value, place);
+    return is_given || (own_.find(text) == nullptr && secrets_.declared.find(text) == nullptr) ? value
+                                                                                               : withhold(value, place);
   }
   if (!is_given) return place.given.empty() ? outside_secret_places(value, place) : in_secret_place(value, place);
   const std::string by_shape = without_secret_parts(text);
@@ -257,7 +268,7 @@ std::optional<Value> ValueRedactor::document(const std::string& text, Place plac
 std::string ValueRedactor::placeholder(std::string_view secret, const Place& place) {
   if (is_recording_) return std::string(kWithheldText);
   const auto [entry, is_new] = numbers_.try_emplace(std::string(secret), numbers_.size() + 1);
-  if (is_new && !place.given.empty()) own_.add(Value::string(secret));
+  if (is_new && !place.given.empty()) add_own_secret(secret);
   if (place.is_old && !place.given.empty() && !change_.record.is_null()) old_secrets_.emplace(secret);
   return fmt::format("(withheld {})", entry->second);
 }
@@ -267,6 +278,8 @@ Value ValueRedactor::withhold(const Value& value, const Place& place, std::strin
   if (!place.given.empty())
     value.walk([&](std::span<const PathStep>, const Value& part) {
       outlines_.try_emplace(scalar_text(part), outline);
+      for (size_t i = 0; is_keyed(part) && i < part.length(); ++i)
+        outlines_.try_emplace(std::string(part.key(i).view()), kWithheldText);
       return true;
     });
   const std::vector<std::string_view> parts =

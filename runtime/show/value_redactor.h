@@ -14,6 +14,8 @@ namespace pravo::runtime {
 struct PlanSecrets {
   const SecretFlow& flow;
   SecretCopies copies;  // of its secrets; sought only in an object that has got one, or has no record
+  // Of the sensitive values of the plan and the state. One can come back through a file or a server, unseen.
+  SecretCopies declared{};
 };
 
 class ValueRedactor {
@@ -53,6 +55,7 @@ class ValueRedactor {
     bool in_document = false;
   };
 
+  void add_own_secret(std::string_view text);
   Place at_key(const Place& outer, std::string_view key) const;
   Value object(const Value& value, bool is_old);
   Value attribute(const Value& object, size_t index, Place place);
@@ -75,6 +78,7 @@ class ValueRedactor {
   TextSet beside_;      // those of the current attribute, and those of its record
   TextSet kept_;        // the texts of the new side
   SecretCopies own_;    // the secrets that this object has got
+  TextSet short_;       // those that are too short for SecretCopies
   TextSet old_secrets_;
   std::map<std::string, std::string, std::less<>> outlines_;  // of the texts that were withheld in a secret place
   std::map<std::string, size_t> numbers_;

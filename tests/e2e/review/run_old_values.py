@@ -46,6 +46,30 @@ class Records(Reviewed):
         self.write("")
         self.assertNotIn("H4sI", self.comment())
 
+    def test_a_declared_secret_that_is_read_back(self):
+        self.write('variable "db_password" { sensitive = true }\n' + data("a", "input = data.local_file.f.content") +
+                   block('resource "local_file" "f"', 'filename = "f"', 'content = "as ${var.db_password}"') +
+                   block('data "local_file" "f"', "filename = local_file.f.filename"))
+        self.apply()
+        for option in ("-destroy", "-replace=terraform_data.a", "-var=db_password=marmot-rotated"):
+            self.assertIn("terraform_data.a", self.comment(option))
+
+    def test_short_secrets_in_computed_attributes_and_keys(self):
+        self.write(PASSWORD + data("a", "input = { (var.db_password) = 1 }") +
+                   block('resource "random_pet" "p"', 'prefix = sensitive("marmot")'))
+        self.apply(TF_VAR_db_password="marmot")
+        self.write("")
+        self.assertIn("2 to destroy", self.comment())
+
+    def test_a_secret_that_is_named_after_its_apply(self):
+        self.write('variable "x" { default = "marmot" }\n' + data("a", 'input = "as ${var.x}"'))
+        self.apply()
+        self.write("pravoc.hcl", 'secret_names = ["x"]\n')
+        self.comment("-destroy")
+        self.apply()
+        self.write("")
+        self.assertIn("as (withheld 1)", self.comment())
+
     def test_a_guess_hides_no_equal_text_elsewhere(self):
         text = data("a", 'input = file("read-secrets.json")') + data(
             "b", 'input = jsonencode({ Version = "2012-10-17", Action = "%s" })')

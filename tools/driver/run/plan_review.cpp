@@ -76,8 +76,14 @@ void add_redactions(runtime::Plan& plan, const runtime::PlanOptions& options, pr
     runtime::find_redactions(plan, *plan.secret_flow, providers);
   else
     runtime::record_hidden_parts(plan, *plan.secret_flow);
-  // An apply without changes writes no state.
-  if (!plan.applyable()) plan.review.hidden.reset();
+  // An apply without changes writes no state, unless that calls a secret public.
+  const auto gains_secret = [&](const runtime::InstanceChange& change) {
+    const runtime::InstanceObject* prior = runtime::prior_object(plan, change);
+    return prior != nullptr && prior->hidden == runtime::kNothingHidden &&
+           plan.review.hidden_of_object(change.address.to_string()) != prior->hidden;
+  };
+  if (!plan.applyable() && (plan.secret_flow->secrets.empty() || std::ranges::none_of(plan.changes, gains_secret)))
+    plan.review.hidden.reset();
 }
 
 }  // namespace pravo::driver

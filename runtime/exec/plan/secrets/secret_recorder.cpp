@@ -28,7 +28,9 @@ SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSourc
     add_secret(text);
   };
   for (const auto& body : program.bodies)
-    body->insts.each([&](InstId, const Inst& inst) { has_nonsensitive_ |= inst.kind == OpKind::MarkRemove; });
+    body->insts.each([&](InstId, const Inst& inst) {
+      needs_declared_ |= inst.kind == OpKind::MarkRemove || inst.kind == OpKind::Data;
+    });
   if (sources == nullptr) return;
   for (const auto& [text, outline] : sources->constants) {
     constants_.insert(text);
@@ -90,7 +92,7 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
 }
 
 void SecretRecorder::add_declared(const Value& value) {
-  if (!has_nonsensitive_ || !any(value.deep_marks())) return;
+  if (!needs_declared_ || !any(value.deep_marks())) return;
   for (const Str& text : secret_texts({&value, 1})) foreign_.add(Value::string(text.view()));
 }
 

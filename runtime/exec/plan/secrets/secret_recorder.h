@@ -22,6 +22,7 @@ class SecretRecorder {
   Value mark_foreign(const Value& value);
   // Nor does it release a copy of the marked parts of this value.
   void add_declared(const Value& value);
+  bool holds_declared(std::string_view text) const { return foreign_.find(text) != nullptr; }
   bool holds_secret(std::string_view text) const {
     return flow_.secrets.contains(text) || copies_.find(text) != nullptr;
   }
@@ -49,7 +50,7 @@ class SecretRecorder {
   TextSet neighbours_;  // marked only because a function has put them into one collection with a secret
   SecretCopies copies_;
   SecretCopies foreign_;
-  bool has_nonsensitive_ = false;
+  bool needs_declared_ = false;                              // only `nonsensitive` and data sources do
   std::map<std::pair<uint64_t, uint64_t>, Value> recorded_;  // by Value::bits()
 };
 

@@ -235,7 +235,7 @@ class SecretTrace final : private EffectSource {
     const Value* path = info.mode == ResourceMode::Data ? object.find("filename") : nullptr;
     const bool is_secret_file =
         path != nullptr && passes::suspicion_of_path(scalar_text(*path)) > passes::Suspicion::None;
-    if (!any(config.deep_marks()) && !type.starts_with("random_") && !is_secret_file) return object;
+    if (!any(config.deep_marks()) && !type.starts_with("random_") && info.mode != ResourceMode::Data) return object;
     TextSet given;
     config.walk([&](std::span<const PathStep>, const Value& part) {
       if (!any(part.marks())) given.insert(scalar_text(part));
@@ -256,7 +256,9 @@ class SecretTrace final : private EffectSource {
                                              : recorder_.holds_secret(text) ||
                                                    (text.size() > kLongerThanDigest && decode_base64(text)));
         const bool is_own = part.is_unknown() || (!text.empty() && !given.contains(text));
-        return (is_secret || repeats) && is_own ? part.with_marks(MarkSet::Sensitive) : part;
+        // It may read a file or a parameter that this root has written.
+        const bool reads_back = info.mode == ResourceMode::Data && recorder_.holds_declared(text);
+        return (is_secret || repeats || reads_back) && is_own ? part.with_marks(MarkSet::Sensitive) : part;
       }));
     }
     return with_elements(object, std::move(attributes));
