@@ -93,6 +93,8 @@ class PlanRedactor {
   void add_object(const InstanceChange& change, bool is_drift) {
     const InstanceObject* prior = prior_object(plan_, change);
     const std::string_view stored = prior == nullptr ? std::string_view() : prior->hidden;
+    if (prior != nullptr && change.address.resource.mode == ResourceMode::Managed)
+      all_recorded_ = all_recorded_.value_or(true) && !stored.empty();
     if (!(is_published_ && change.is_news()) && flow_.configs.empty() && stored.size() <= kNothingHidden.size()) return;
     const std::string address = change.address.to_string();
     const Value old = parts_of_outline(json_document(stored));
@@ -133,8 +135,9 @@ class PlanRedactor {
     if (change.sensitive) return;
     const auto named = [&](const Value& value) { return Value::object({{Str(change.name), value}}); };
     const auto prior = plan_.prior.outputs.find(change.name);
-    const Value old =
-        prior == plan_.prior.outputs.end() ? Value() : parts_of_outline(json_document(prior->second.hidden));
+    Value old = prior == plan_.prior.outputs.end() ? Value() : parts_of_outline(json_document(prior->second.hidden));
+    // A public output gets no record. Other programs drop all records, so the objects tell who wrote the state.
+    if (old.is_null() && all_recorded_.value_or(false)) old = json_document(kNothingHidden);
     const Value config = config_of(plan_.addresses().named(NameKind::Output, change.name));
     keep(redaction_key(change),
          add(redaction_key(change), {named(change.before), named(change.after), named(config), old},
@@ -147,6 +150,7 @@ class PlanRedactor {
   std::map<std::string, std::string>& hidden_;
   PlanSecrets secrets_;
   TextSet old_secrets_;
+  std::optional<bool> all_recorded_;  // nothing if the state has no object
 };
 
 template <class AnyPlan, class Visit>

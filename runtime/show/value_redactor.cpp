@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 #include <llvm/ADT/StringExtras.h>
+#include <re2/re2.h>
 
 #include "ir/base/trim.h"
 #include "ir/value/json_codec.h"
@@ -57,6 +58,32 @@ bool is_free_text(std::string_view text) {
   constexpr size_t kLongestWord = 40;
   return (text.size() > kLongestWord || text.find_first_of(" \t\n=:") != std::string_view::npos) &&
          !passes::is_identifier_text(text);
+}
+
+// An edit can delete a secret together with all evidence of it, so a word that none of `kept` has must be plain: of
+// letters alone, or an id, an address, a number or a constant such as `AES256`. Near a secret it must also be short.
+bool loses_only_plain_words(std::string_view text, const TextSet& kept, bool is_near_secret) {
+  constexpr size_t kShortestPassphrase = 12;
+  static const RE2 kPlain(R"([\pL_.*-]+|[\d.-]+|[A-Z\d_-]{1,11}|[$#!@]+[\pL_]*)");
+  llvm::SmallVector<llvm::StringRef> words;
+  llvm::SplitString(text, words, " \t\r\"',:;=/?(){}[]");
+  return std::ranges::all_of(words, [&](llvm::StringRef word) {
+    return passes::is_identifier_text(word) ||
+           (RE2::FullMatch({word.data(), word.size()}, kPlain) &&
+            (!is_near_secret || word.size() < kShortestPassphrase)) ||
+           std::ranges::any_of(kept, [&](llvm::StringRef one) { return one.contains(word); });
+  });
+}
+
+// As `run app:v1` is of `run app:v2`: what differs is too short for a secret.
+bool is_edit_of_any(std::string_view text, const TextSet& others) {
+  constexpr size_t kMostEdited = 3;
+  return text.size() >= 2 * kMostEdited && std::ranges::any_of(others, [&](std::string_view other) {
+           // `admin123` is no edit of the user name beside it.
+           if (other.size() != text.size()) return false;
+           const auto start = static_cast<size_t>(std::ranges::mismatch(text, other).in1 - text.begin());
+           return start + kMostEdited >= text.size() || other.ends_with(text.substr(start + kMostEdited));
+         });
 }
 
 Value as_recorded(const Value& shown) {
@@ -134,6 +161,9 @@ Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
   if (has_secrets_ && is_digest_attribute(name, object.element(index))) place.suspicion = passes::Suspicion::Token;
   const bool is_blind_destroy = change_.record.is_null() && change_.after.is_null() && !change_.type.empty();
   place.is_doubted = is_blind_destroy ? !identifies_object(name) : change_.is_foreign && passes::names_script(name);
+  const Value* planned = is_keyed(change_.after) ? change_.after.find(name) : nullptr;
+  place.is_doubted |=
+      change_.record.is_null() && planned != nullptr && planned->is_null() && !secrets_.flow.secrets.empty();
   beside_.clear();
   for (const Value* given : place.given) add_unmarked_texts(*given, beside_);
   if (const Value* argument = is_keyed(change_.config) ? change_.config.find(name) : nullptr;
@@ -230,8 +260,13 @@ Value ValueRedactor::outside_secret_places(const Value& value, const Place& plac
   // Somebody may have entered it by hand since the last apply.
   if ((place.suspicion != passes::Suspicion::Setting || change_.is_foreign) && passes::has_random_word(text))
     return withhold(value, place);
-  if (!place.is_doubted) return value;
-  in_doubt_ += numbers_.contains(text) ? 0 : 1;
+  if (numbers_.contains(text)) return withhold(value, place);
+  // Only the record proves that an old text was public. Without one, its spelling must.
+  const bool is_plain =
+      !change_.record.is_null() || (place.suspicion == passes::Suspicion::Setting && !change_.is_foreign) ||
+      is_edit_of_any(text, configured_) || loses_only_plain_words(text, kept_, !secrets_.flow.secrets.empty());
+  if (is_plain && !place.is_doubted) return value;
+  ++in_doubt_;
   return withhold(value, place);
 }
 

@@ -87,13 +87,28 @@ class WithoutRecord(Reviewed):
         state = self.state()
         for resource in state["resources"]:
             del resource["instances"][0]["pravo_hidden"]
+        for output in state["outputs"].values():
+            del output["pravo_hidden"]
         self.write("terraform.tfstate", json.dumps(state, indent=2) + "\n")
 
     def test_both_sides_of_a_secret_are_hidden(self):
         text = PASSWORD + data("a", 'input = { a = var.db_password, b = "%s" }')
-        self.apply_as_terraform(text % "former2")
-        self.write(text % "latter2")
-        self.assertIn('"former2" -> "latter2"', self.comment(TF_VAR_db_password="marmot rotated"))
+        self.apply_as_terraform(text % "former")
+        self.write(text % "latter")
+        self.assertIn('"former" -> "latter"', self.comment(TF_VAR_db_password="marmot rotated"))
+
+    def test_a_key_and_an_output_that_are_renamed_with_a_rotation(self):
+        text = PASSWORD + data("a", 'input = { NAME = "as ${var.db_password}" }') + block(
+            'output "NAME"', 'value = "to ${var.db_password}"')
+        self.apply_as_terraform(text.replace("NAME", "x"))
+        self.write(text.replace("NAME", "y"))
+        self.assertIn("to (withheld", self.comment(TF_VAR_db_password="rotated since"))
+
+    def test_a_password_that_is_deleted_with_its_variable(self):
+        self.environment["TF_VAR_db_password"] = "marmot&7"
+        self.apply_as_terraform(PASSWORD + data("a", 'input = [var.db_password, "former"]'))
+        self.write(data("a", 'input = ["latter"]'))
+        self.assertIn("former", self.comment())
 
     def test_a_destroy_shows_only_what_identifies_the_object(self):
         self.apply_as_terraform(PASSWORD + data("a", "input = { endpoint = var.db_password }"))
@@ -125,7 +140,8 @@ class Sources(Reviewed):
             data("a", 'input = [var.page_token, trimspace(file("REVISION")), var.tier, local.x]')),
             "pravoc.hcl": 'secret_names = ["x"]\n'})
         self.assertIn("`REVISION`, `page_token`, `secrets.auto.tfvars`", self.comment())
-        self.write("pravoc.hcl", 'secret_names = ["x"]\npublic_names = ["REVISION", "page_token", "secrets.auto.tfvars"]')
+        self.write("pravoc.hcl",
+                   'secret_names = ["x"]\npublic_names = ["REVISION", "page_token", "secrets.auto.tfvars"]')
         self.assertRegex(self.comment(), "(?s)first-page.*release-candidate.*platinum")
 
     def test_no_setting_shows_a_declared_secret(self):
