@@ -203,8 +203,13 @@ bool ValueRedactor::is_public(std::string_view text, const Place& place) const {
                              : beside_.contains(text) && !secrets_.flow.secrets.contains(text);
 }
 
+// Only a plan that is published has `declared`, and the record must not depend on that.
+bool ValueRedactor::holds_secret(std::string_view text) const {
+  return own_.find(text) != nullptr || (!is_recording_ && secrets_.declared.find(text) != nullptr);
+}
+
 bool ValueRedactor::is_copy(std::string_view text) const {
-  if (outlines_.contains(text) || own_.find(text) != nullptr || secrets_.declared.find(text) != nullptr ||
+  if (outlines_.contains(text) || holds_secret(text) ||
       std::ranges::any_of(short_, [&](const std::string& one) { return text.find(one) != std::string_view::npos; }))
     return true;
   const bool is_unrecorded = change_.record.is_null() && !change_.before.is_null();
@@ -233,8 +238,7 @@ Value ValueRedactor::scalar(const Value& value, Place place) {
   if (std::optional<Value> parts = document(text, place)) {
     if (parts->as_string() != text) return *parts;
     // A secret may span several parts.
-    return is_given || (own_.find(text) == nullptr && secrets_.declared.find(text) == nullptr) ? value
-                                                                                               : withhold(value, place);
+    return is_given || !holds_secret(text) ? value : withhold(value, place);
   }
   if (!is_given) return place.given.empty() ? outside_secret_places(value, place) : in_secret_place(value, place);
   const std::string by_shape = without_secret_parts(text);

@@ -35,8 +35,7 @@ class ValueRedactor {
 
   // Each withheld string is `(withheld N)`, with one number for equal strings, so that a diff still tells what changes.
   std::pair<Value, Value> redact();
-  // After redact(): the attributes of `after` that have a hidden part, with kWithheldText in its place. They hold
-  // nothing that a review does not show.
+  // After redact(): the attributes of `after` that have a hidden part, with kWithheldText in its place.
   std::vector<std::pair<Str, Value>> record();
 
   size_t withheld() const { return numbers_.size(); }
@@ -66,6 +65,7 @@ class ValueRedactor {
   std::optional<Value> document(const std::string& text, Place place);
   bool has_secret_keys(const Value& value, const Place& place) const;
   bool is_public(std::string_view text, const Place& place) const;
+  bool holds_secret(std::string_view text) const;
   bool is_copy(std::string_view text) const;
   Value withhold(const Value& value, const Place& place, std::string_view outline = kWithheldText);
   std::string placeholder(std::string_view secret, const Place& place);
