@@ -49,6 +49,7 @@ class PlanRedactor {
   void run() {
     for (const InstanceChange& change : plan_.changes) add_object(change, false);
     for (const OutputChange& change : plan_.outputs) add_output(change);
+    if (!all_recorded_.value_or(true) && skips_output()) postpone_first_records();
     if (!is_published_) return;
     for (const InstanceChange& change : plan_.drift) add_object(change, true);
     for (const ActionInvocation& invocation : plan_.invocations)
@@ -129,6 +130,19 @@ class PlanRedactor {
           (record.kind() != ValueKind::Object && secrets_.copies.find(keys[i]) != nullptr))
         flow_.keys.emplace(keys[i]);
     }
+  }
+
+  bool skips_output() const {
+    return std::ranges::any_of(plan_.prior.outputs, [&](const auto& output) {
+      return std::ranges::count(plan_.outputs, output.first, &OutputChange::name) == 0;
+    });
+  }
+
+  // They would make add_output() take an output for public that a targeted apply has not evaluated.
+  void postpone_first_records() {
+    for (const InstanceChange& change : plan_.changes)
+      if (const InstanceObject* prior = prior_object(plan_, change); prior != nullptr && prior->hidden.empty())
+        hidden_[change.address.to_string()].clear();
   }
 
   void add_output(const OutputChange& change) {

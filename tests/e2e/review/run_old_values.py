@@ -110,6 +110,14 @@ class WithoutRecord(Reviewed):
         self.write(data("a", 'input = ["latter"]'))
         self.assertIn("former", self.comment())
 
+    def test_an_output_that_a_targeted_apply_has_skipped(self):
+        text = PASSWORD + data("a", "input = %d") + block('output "%s"', "value = var.db_password")
+        self.apply_as_terraform(text % (1, "x"))
+        self.write(text % (2, "x"))
+        self.apply("-target=terraform_data.a")
+        self.write(text % (2, "y"))
+        self.assertIn("(withheld", self.comment(TF_VAR_db_password="rotated since"))
+
     def test_a_destroy_shows_only_what_identifies_the_object(self):
         self.apply_as_terraform(PASSWORD + data("a", "input = { endpoint = var.db_password }"))
         self.write("")
