@@ -49,7 +49,7 @@ using Run = Result<Value> (*)(const Call& call, const Type& result);
 using ResultType = Result<Type> (*)(const Call& call);
 
 // The evaluators, run_Name for each row of functions.def. `result` is the type that type_Name gave, or the row's.
-#define PRAVO_FUNCTION(Name, name, parameters, result, purity, marks, since, doc) \
+#define PRAVO_FUNCTION(Name, name, parameters, result, purity, marks, content, since, doc) \
   Result<Value> run_##Name(const Call& call, const Type& result_type);
 #include "ir/functions/functions.def"
 

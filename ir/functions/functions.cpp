@@ -21,7 +21,7 @@ namespace {
 using functions::Call;
 
 constexpr functions::Run kRun[] = {
-#define PRAVO_FUNCTION(Name, name, parameters, result, purity, marks, since, doc) &functions::run_##Name,
+#define PRAVO_FUNCTION(Name, name, parameters, result, purity, marks, content, since, doc) &functions::run_##Name,
 #include "ir/functions/functions.def"
 };
 constexpr size_t kCount = std::size(kRun);
@@ -113,13 +113,14 @@ struct RowText {
   std::string_view result;
   Purity purity;
   MarkTransfer marks;
+  ResultContent content;
   std::string_view since;
   std::string_view doc;
 };
 
 constexpr RowText kTexts[] = {
-#define PRAVO_FUNCTION(Name, name, parameters, result, purity, marks, since, doc) \
-  {name, parameters, result, Purity::purity, MarkTransfer::marks, since, doc},
+#define PRAVO_FUNCTION(Name, name, parameters, result, purity, marks, content, since, doc) \
+  {name, parameters, result, Purity::purity, MarkTransfer::marks, ResultContent::content, since, doc},
 #include "ir/functions/functions.def"
 };
 
@@ -133,6 +134,7 @@ std::vector<FunctionInfo> make_table() {
     info.name = row.name;
     info.purity = row.purity;
     info.marks = row.marks;
+    info.content = row.content;
     info.since = row.since;
     info.doc = row.doc;
     Result<Type> result = Type::parse(row.result);
@@ -272,6 +274,11 @@ std::string FunctionInfo::signature() const {
   for (const Parameter& p : parameters) add(p, "");
   if (variadic) add(*variadic, "...");
   return fmt::format("{}) {}", out, result.to_string());
+}
+
+ResultContent content_of_result(std::string_view name) {
+  const std::optional<FunctionId> function = find_function(name);
+  return function ? function_info(*function).content : ResultContent::Other;
 }
 
 Result<Value> call_function(FunctionId id, std::span<const Value> given, EvalHost& host) {

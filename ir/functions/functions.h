@@ -18,7 +18,7 @@
 namespace pravo {
 
 enum class FunctionId : uint16_t {
-#define PRAVO_FUNCTION(Name, name, parameters, result, purity, marks, since, doc) Name,
+#define PRAVO_FUNCTION(Name, name, parameters, result, purity, marks, content, since, doc) Name,
 #include "ir/functions/functions.def"
 };
 
@@ -82,6 +82,15 @@ enum class MarkTransfer : uint8_t {
   RemoveEphemeral,
 };
 
+// What a result holds of the texts in its arguments, where MarkTransfer does not tell.
+enum class ResultContent : uint8_t {
+  Other,
+  Kept,    // the texts themselves, perhaps encoded: base64encode, sort
+  Edited,  // pieces of them, or other text around them: substr, format
+  Parsed,  // the structure that argument 0 spells out: jsondecode
+  OneWay,  // nothing that they can be recovered from: sha256, length
+};
+
 struct Parameter {
   std::string_view name;
   Type type;
@@ -99,6 +108,7 @@ struct FunctionInfo {
   Type result;                        // dynamic where it depends on the arguments
   Purity purity;
   MarkTransfer marks;
+  ResultContent content;
   std::string_view since;  // first Terraform version that has it, or "OpenTofu 1.7"
   std::string_view doc;    // one line
   bool lazy = false;       // try, can: arguments are evaluated by the function; see evaluate_try()
@@ -114,6 +124,7 @@ std::span<const FunctionInfo> all_functions();  // sorted by name
 const FunctionInfo& function_info(FunctionId id);
 // By name, plain or as `core::name`.
 std::optional<FunctionId> find_function(std::string_view name);
+ResultContent content_of_result(std::string_view name);
 
 // Calls a function that is not lazy: checks the number of arguments, converts each to its parameter's type, treats
 // nulls, unknowns and marks as the row says, evaluates, and adds marks and refinements to the result. To type a

@@ -15,10 +15,6 @@ namespace pravo::passes {
 namespace {
 
 constexpr std::string_view kPathFunctions[] = {"abspath", "format", "join", "pathexpand"};
-constexpr std::string_view kCarryingFunctions[] = {
-    "base64encode", "base64gzip", "base64sha256", "base64sha512", "chomp",      "concat",    "format", "indent",
-    "join",         "jsondecode", "jsonencode",   "md5",          "merge",      "replace",   "sha1",   "sha256",
-    "sha512",       "substr",     "tomap",        "trimspace",    "yamldecode", "yamlencode"};
 
 bool is_fixed_path(const Program& program, const ModuleBody& body, InstId path) {
   std::set<uint32_t> seen;
@@ -40,8 +36,12 @@ bool is_fixed_path(const Program& program, const ModuleBody& body, InstId path) 
 bool carries_payload(const Program& program, const Inst& inst) {
   constexpr OpKind kCarriers[] = {OpKind::Local,  OpKind::Template, OpKind::Object,  OpKind::Tuple,
                                   OpKind::Blocks, OpKind::Attr,     OpKind::Convert, OpKind::MarkAdd};
-  return inst.kind == OpKind::Call ? llvm::is_contained(kCarryingFunctions, program.text(NameId(inst.payload)))
-                                   : llvm::is_contained(kCarriers, inst.kind);
+  if (inst.kind != OpKind::Call) return llvm::is_contained(kCarriers, inst.kind);
+  const std::optional<FunctionId> function = find_function(program.text(NameId(inst.payload)));
+  if (!function) return false;
+  const FunctionInfo& info = function_info(*function);
+  return info.content != ResultContent::Other || info.marks == MarkTransfer::Concat ||
+         info.marks == MarkTransfer::Merge || function == FunctionId::Tomap;
 }
 
 bool receives_payload(const ModuleBody& body, InstId id) {

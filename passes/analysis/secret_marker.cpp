@@ -87,7 +87,7 @@ Value SecretMarker::mark_by_kind(const ModuleBody& body, InstId id, ValueRefs op
   const std::optional<FunctionId> function = find_function(name());
   if (function == FunctionId::File || function == FunctionId::Filebase64)
     return mark_file(operands[0]->as_string(), value);
-  if (function == FunctionId::Jsondecode || function == FunctionId::Yamldecode) {
+  if (function && function_info(*function).content == ResultContent::Parsed) {
     // On any other way, the text may have got a declared mark.
     const Inst& source = body.inst(body.operand(id, 0));
     const bool is_file =

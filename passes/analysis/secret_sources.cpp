@@ -20,8 +20,7 @@ bool may_bring_secret(const Program& program, const ModuleBody& body, InstId id,
   }
   if (inst.kind == OpKind::Call) {
     const std::optional<FunctionId> function = find_function(program.text(NameId(inst.payload)));
-    return !function || function_info(*function).purity == Purity::Files || function == FunctionId::Jsondecode ||
-           function == FunctionId::Yamldecode;
+    return !function || function_info(*function).purity == Purity::Files || function_info(*function).content == ResultContent::Parsed;
   }
   if (inst.kind == OpKind::Resource) return is_suspect(body.resources[inst.payload].name);
   if (inst.kind == OpKind::Object) return std::ranges::any_of(body.fields(id), is_suspect);

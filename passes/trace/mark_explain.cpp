@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "passes/trace/mark_walk.h"
+#include "ir/functions/functions.h"
 
 namespace pravo::passes {
 
@@ -121,9 +122,7 @@ std::vector<SecretSource> Explainer::sources(ContextId context, ModuleId module,
 }
 
 bool is_one_way_function(std::string_view name) {
-  constexpr std::string_view kOneWay[] = {"base64sha256", "base64sha512", "bcrypt", "keys",   "length",
-                                          "md5",          "sha1",         "sha256", "sha512", "uuidv5"};
-  return std::find(std::begin(kOneWay), std::end(kOneWay), name) != std::end(kOneWay);
+  return content_of_result(name) == ResultContent::OneWay;
 }
 
 std::string_view selected_name(const Program& program, const ModuleBody& body, InstId id) {
