@@ -156,10 +156,13 @@ class ReferenceFinder {
     if (references_.empty()) return;
     for (const OutputInfo& output : root.outputs) {
       std::set<std::pair<size_t, size_t>> held;
-      passes::visit_sources(shapes_.modules(), 0, output.inst, [&](uint32_t module, InstId id) {
-        if (const auto found = references_.find({module, id}); found != references_.end()) held.insert(found->second);
+      passes::Slice slice(shapes_.modules(), passes::Slice::Reach::Contents);
+      slice.add({0, output.inst});
+      slice.run([&](const passes::ValuePart& part) {
+        if (const auto found = references_.find({part.module, part.id}); found != references_.end())
+          held.insert(found->second);
         // A comparison or a digest does not pass the value on.
-        const Inst& inst = shapes_.modules().body(module).inst(id);
+        const Inst& inst = shapes_.modules().body(part.module).inst(part.id);
         return inst.kind != OpKind::Binary && !passes::is_one_way_function(called_function(program_, inst));
       });
       for (const auto& [read, reference] : held)
