@@ -4,8 +4,8 @@
 #include <set>
 #include <string_view>
 #include <tuple>
-#include <vector>
 
+#include "passes/analysis/sources.h"
 #include "runtime/exec/core/order.h"
 #include "runtime/plan/plan.h"
 
@@ -19,16 +19,13 @@ class ReadAttributes {
   bool has(const runtime::InstanceChange& object, std::string_view attribute) const;
 
  private:
-  // A value of a static module, and the attribute that is taken from it or its elements; empty: all of it.
-  using Use = std::tuple<uint32_t, uint32_t, std::string_view>;
-
-  void add(uint32_t module, InstId id, std::string_view attribute = {});
   void add_change(const runtime::InstanceChange& change);
-  void follow(uint32_t module, InstId id, std::string_view attribute);
+  bool visit(const passes::ValuePart& part);
 
   const runtime::Order& order_;
-  std::set<Use> seen_;
-  std::vector<Use> pending_;
+  passes::Slice slice_{order_.modules, passes::Slice::Reach::Decisions};
+  // The static module and instruction of a resource, and an attribute; empty: all of them.
+  std::set<std::tuple<uint32_t, uint32_t, std::string_view>> read_;
 };
 
 }  // namespace pravo::driver
