@@ -4,7 +4,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "passes/analysis/slice.h"
+#include "ir/program/walk.h"
+#include "passes/analysis/sources.h"
 
 namespace pravo::runtime {
 
@@ -13,9 +14,9 @@ namespace {
 // A backward slice across modules, which ends at other resources.
 class InputSlice {
  public:
-  explicit InputSlice(const StaticModules& modules) : modules_(modules), seen_(modules.size()) {}
+  explicit InputSlice(const StaticModules& modules) : modules_(modules) {}
 
-  void add(uint32_t module, InstId value) { todo_.emplace_back(module, value); }
+  void add(uint32_t module, InstId value) { slice_.add({module, value}); }
 
   void add_stored_arguments(uint32_t module, InstId config, const SchemaBlock& schema) {
     const ModuleBody& body = modules_.body(module);
@@ -38,12 +39,7 @@ class InputSlice {
   }
 
   std::set<CallSite> calls() && {
-    while (!todo_.empty()) {
-      const uint32_t module = todo_.back().first;
-      const InstId root = todo_.back().second;
-      todo_.pop_back();
-      passes::walk_back(modules_.body(module), {root}, seen_[module], [&](InstId id) { return visit(module, id); });
-    }
+    slice_.run([&](const passes::ValuePart& part) { return visit(part.module, part.id); });
     return std::move(calls_);
   }
 
@@ -53,13 +49,8 @@ class InputSlice {
     const ModuleBody& body = modules_.body(module);
     const Inst& inst = body.inst(id);
     if (resource_of(body, id) != nullptr) return false;
-    if (inst.kind == OpKind::Attr) {
-      add_selected(module, id);
-      return false;
-    }
     if ((inst.kind == OpKind::Variable || inst.kind == OpKind::Output) && any(inst.marks & MarkSet::Ephemeral))
       return false;
-    if (const auto [other, value] = across_modules(module, id); value.valid()) add(other, value);
     if (inst.kind == OpKind::Call) calls_.emplace(module, id.index);
     if (inst.kind != OpKind::Key && inst.kind != OpKind::Each) return true;
     const InstId owner = body.operand(id, 0);
@@ -69,56 +60,8 @@ class InputSlice {
     return inst.kind == OpKind::Each && !(source.valid() && modules_.program().type(source).kind() == TypeKind::Set);
   }
 
-  // Adds only the attribute that is read, as far as it can be followed to an object constructor.
-  void add_selected(uint32_t module, InstId id) {
-    std::vector<NameId> path;
-    do {
-      const ModuleBody& body = modules_.body(module);
-      const Inst& inst = body.inst(id);
-      if (resource_of(body, id) != nullptr) break;
-      const bool is_ephemeral = any(inst.marks & MarkSet::Ephemeral);
-      if (inst.kind == OpKind::Attr) {
-        path.emplace_back(inst.payload);
-        id = body.operand(id, 0);
-      } else if (inst.kind == OpKind::Object) {
-        const auto fields = body.fields(id);
-        const auto field = std::ranges::find(fields, path.back());
-        if (field == fields.end()) break;
-        id = body.operand(id, static_cast<uint32_t>(field - fields.begin()));
-        path.pop_back();
-      } else if (inst.kind == OpKind::Local || inst.kind == OpKind::ModuleArg ||
-                 (inst.kind == OpKind::Output && !is_ephemeral)) {
-        id = body.operand(id, 0);
-      } else if (const auto [other, value] = is_ephemeral ? Across() : across_modules(module, id); value.valid()) {
-        module = other;
-        id = value;
-      } else {
-        break;
-      }
-    } while (!path.empty());
-    add(module, id);
-  }
-
-  // The argument of a called module's variable, or the output that a caller reads. Otherwise an invalid instruction.
-  using Across = std::pair<uint32_t, InstId>;
-  Across across_modules(uint32_t module, InstId id) const {
-    const ModuleBody& body = modules_.body(module);
-    const Inst& inst = body.inst(id);
-    if (inst.kind == OpKind::Variable && module != 0) {
-      const StaticModule& callee = modules_[module];
-      for (const auto& [argument, value] : modules_.body(callee.parent).calls[callee.call].args)
-        if (argument == NameId(inst.payload)) return {callee.parent, value};
-    } else if (inst.kind == OpKind::ModuleOut) {
-      const uint32_t callee = modules_[module].children[body.inst(body.operand(id, 0)).payload];
-      for (const OutputInfo& output : modules_.body(callee).outputs)
-        if (output.name == NameId(inst.payload)) return {callee, output.inst};
-    }
-    return {};
-  }
-
   const StaticModules& modules_;
-  std::vector<std::vector<bool>> seen_;  // by static module
-  std::vector<std::pair<uint32_t, InstId>> todo_;
+  passes::Slice slice_{modules_, passes::Slice::Reach::Decisions};
   std::set<CallSite> calls_;
 };
 
