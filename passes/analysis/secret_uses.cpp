@@ -11,6 +11,7 @@
 #include "ir/value/with_elements.h"
 #include "passes/analysis/config_walk.h"
 #include "passes/analysis/resource_schemas.h"
+#include "passes/analysis/sources.h"
 
 namespace pravo::passes {
 
@@ -62,46 +63,27 @@ class SecretUses::Search {
       : program_(program), schemas_(schemas), out_(out) {}
 
   void run() {
+    for (uint32_t module = 0; module < modules_.size(); ++module) calls_[&modules_.body(module)].push_back(module);
     for (const auto& body : program_.bodies) add_sinks(*body);
-    while (!todo_.empty()) {
-      const auto [body, id, use] = todo_.back();
-      todo_.pop_back();
-      add_sources(*body, id, use);
-    }
+    for (const Reason reason : {Reason::Declared, Reason::Argument, Reason::Document})
+      slice(reason).run([&](const ValuePart& part) { return visit(part, reason); });
   }
 
  private:
-  static Use within(Use use, std::string_view key) {
-    use.path.push_back(key);
-    return use;
-  }
+  Slice& slice(Reason reason) { return slices_.try_emplace(reason, modules_, Slice::Reach::Contents).first->second; }
 
-  static Use of_element(Use use) {
-    if (!use.path.empty()) use.path.pop_back();
-    return use;
-  }
-
-  void add(const ModuleBody& body, InstId id, Use use) {
-    constexpr size_t kMostUses = 64;
-    const Inst& inst = body.inst(id);
-    if ((inst.kind == OpKind::Variable || inst.kind == OpKind::Local) && use.path.empty() &&
-        use.reason == Reason::Argument && names_context(program_.text(NameId(inst.payload))))
-      return;
-    std::set<Use>& known = out_.uses_[{&body, id}];
-    if (known.size() >= kMostUses) use.path.clear();
-    if (known.insert(use).second) todo_.emplace_back(&body, id, std::move(use));
+  void add(const ModuleBody& body, InstId id, Reason reason) {
+    for (const uint32_t module : calls_[&body]) slice(reason).add({module, id});
   }
 
   void add_sinks(const ModuleBody& body) {
-    for (const ModuleCallInfo& call : body.calls)
-      if (call.target.valid()) callers_.emplace(&program_.body(call.target), std::pair(&body, &call));
     body.insts.each([&](InstId id, const Inst& inst) {
       if ((any(inst.marks) && inst.kind != OpKind::MarkRemove) ||
           (inst.kind == OpKind::ModuleArg && is_named_secret(body, NameId(inst.payload), body.operand(id, 0))))
-        add(body, id, {Reason::Declared});
+        add(body, id, Reason::Declared);
       for (uint32_t i = 0; inst.kind == OpKind::Object && i < inst.operand_count; ++i)
         if (is_named_secret(body, body.fields(id)[i], body.operand(id, i)))
-          add(body, body.operand(id, i), {Reason::Argument});
+          add(body, body.operand(id, i), Reason::Argument);
     });
     for (const ResourceInfo& info : body.resources)
       add_arguments(body, info.inst, find_schema(program_, info, &schemas_),
@@ -132,88 +114,66 @@ class SecretUses::Search {
           if (is_write_only(inner, name) ||
               (attribute != nullptr &&
                (attribute->sensitive || (attribute->nested && attribute->nested->block.any_sensitive))))
-            add(body, body.operand(object, field), {Reason::Argument});
+            add(body, body.operand(object, field), Reason::Argument);
         });
   }
 
-  void add_sources(const ModuleBody& body, InstId id, const Use& use) {
-    const Inst& inst = body.inst(id);
-    const OpKind kind = inst.kind;
-    const InstId first = inst.operand_count > 0 ? body.operand(id, 0) : InstId();
-    if (kind == OpKind::Variable) add_given(body, NameId(inst.payload), use);
-    if (!first.valid()) return;
-    if (kind == OpKind::ModuleOut) return add_returned(*call_of(body, first), NameId(inst.payload), use);
-    if (kind == OpKind::Attr) return add(body, first, within(use, program_.text(NameId(inst.payload))));
-    if (kind == OpKind::Index) return add_indexed(body, id, use);
-    if (kind == OpKind::Each) return add(body, body.operand(first, 0), within(use, ""));
-    if (kind == OpKind::Collect) return add(body, first, of_element(use));
-    if (kind == OpKind::Call) return add_arguments_of_call(body, id, use);
-    if (op_info(kind).group == OpGroup::Structure) return add_parts(body, id, use);
-    if (op_info(kind).marks == MarkRule::Forward || op_info(kind).marks == MarkRule::Declared ||
-        kind == OpKind::Convert || kind == OpKind::MarkAdd || kind == OpKind::At)
-      return add(body, first, use);
-    const RegionRange regions = regions_of(body, id);
-    for (uint32_t i = 0; i < regions.count; ++i)
-      add(body, body.operand(body.region(regions[i]).yield, kind == OpKind::ForObject ? 1 : 0),
-          kind == OpKind::Cond ? use : of_element(use));
+  // Returns whether the instruction passes the part on unchanged.
+  bool visit(const ValuePart& part, Reason reason) {
+    const ModuleBody& body = modules_.body(part.module);
+    const Inst& inst = body.inst(part.id);
+    if ((inst.kind == OpKind::Variable || inst.kind == OpKind::Local) && part.path.empty() &&
+        reason == Reason::Argument && names_context(program_.text(NameId(inst.payload))))
+      return false;
+    out_.uses_[{&body, part.id}].insert({reason, part.path});
+    if (inst.kind == OpKind::Call) return inst.operand_count > 0 && visit_call(part, body, reason);
+    if (part.path.empty() && (inst.kind == OpKind::ForObject || op_info(inst.kind).group == OpGroup::Structure)) {
+      add_parts(part, body, reason);
+      return false;
+    }
+    constexpr OpKind kComputing[] = {OpKind::Binary, OpKind::Unary,        OpKind::Template,  OpKind::TemplateJoin,
+                                     OpKind::Cue,    OpKind::ProviderCall, OpKind::MarkRemove};
+    return resource_of(body, part.id) == nullptr && !llvm::is_contained(kComputing, inst.kind);
   }
 
-  void add_indexed(const ModuleBody& body, InstId id, const Use& use) {
-    const InstId key = body.operand(id, 1);
-    const bool is_name = body.inst(key).kind == OpKind::Const && body.constant(key).kind() == ValueKind::String;
-    add(body, body.operand(id, 0), within(use, is_name ? body.constant(key).as_string() : ""));
-  }
-
-  void add_parts(const ModuleBody& body, InstId id, const Use& use) {
-    const Inst& inst = body.inst(id);
+  // A secret structure often bundles a secret with many public values, and its keys are public.
+  void add_parts(const ValuePart& whole, const ModuleBody& body, Reason reason) {
+    const Inst& inst = body.inst(whole.id);
+    if (inst.kind == OpKind::ForObject) return slice(reason).add(whole.under(""));
     for (uint32_t i = 0; i < inst.operand_count; ++i) {
       if (inst.kind == OpKind::ObjectKeyed && i % 2 == 0) continue;
-      const std::string_view key = inst.kind == OpKind::Object ? program_.text(body.fields(id)[i]) : "";
-      const OpKind part = body.inst(body.operand(id, i)).kind;
-      // A marked output or variable often bundles a secret with many public values.
-      const bool is_secret = !use.path.empty()
-                                 ? key.empty() || use.path.back().empty() || use.path.back() == key
-                                 : part == OpKind::Const || op_info(part).group == OpGroup::Structure ||
-                                       (use.reason == Reason::Argument && !names_setting(key) && !names_context(key));
-      if (is_secret) add(body, body.operand(id, i), of_element(use));
+      const std::string_view key = inst.kind == OpKind::Object ? program_.text(body.fields(whole.id)[i]) : "";
+      const OpKind part = body.inst(body.operand(whole.id, i)).kind;
+      if (part == OpKind::Const || op_info(part).group == OpGroup::Structure ||
+          (reason == Reason::Argument && !names_setting(key) && !names_context(key)))
+        slice(reason).add(whole.at(body.operand(whole.id, i)));
     }
   }
 
-  void add_arguments_of_call(const ModuleBody& body, InstId id, const Use& use) {
-    // The function table knows those that pass on the parts of a collection. These mark their whole result.
-    constexpr std::string_view kKeeping[] = {"base64decode", "base64encode", "chomp", "coalesce",  "compact",
-                                             "distinct",     "jsonencode",   "sort",  "trimspace", "yamlencode"};
-    const std::string_view function = program_.text(NameId(body.inst(id).payload));
-    const bool selects = (function == "lookup" || function == "element") && body.inst(id).operand_count > 1;
-    if (function == "jsondecode" || function == "yamldecode") return add(body, body.operand(id, 0), {Reason::Document});
-    if (selects) add_indexed(body, id, use);
-    if (function == "one" && body.inst(id).operand_count > 0) return add(body, body.operand(id, 0), within(use, ""));
-    constexpr MarkTransfer kPassing[] = {MarkTransfer::Convert, MarkTransfer::Merge,   MarkTransfer::Concat,
-                                         MarkTransfer::Values,  MarkTransfer::Flatten, MarkTransfer::Try};
-    const std::optional<FunctionId> known = find_function(function);
-    if (selects || llvm::is_contained(kKeeping, function) ||
-        (known && llvm::is_contained(kPassing, function_info(*known).marks)))
-      for (const uint32_t operand : body.operand_indexes(id).subspan(selects ? 2 : 0)) add(body, InstId(operand), use);
-  }
-
-  void add_given(const ModuleBody& callee, NameId variable, const Use& use) {
-    for (auto [at, last] = callers_.equal_range(&callee); at != last; ++at)
-      for (const auto& [name, argument] : at->second.second->args)
-        if (name == variable) add(*at->second.first, argument, use);
-  }
-
-  void add_returned(const ModuleCallInfo& call, NameId name, const Use& use) {
-    if (!call.target.valid()) return;
-    for (const OutputInfo& output : program_.body(call.target).outputs)
-      if (output.name == name) add(program_.body(call.target), output.inst, use);
+  bool visit_call(const ValuePart& part, const ModuleBody& body, Reason reason) {
+    const std::optional<FunctionId> function = find_function(program_.text(NameId(body.inst(part.id).payload)));
+    if (!function) return false;
+    const FunctionInfo& info = function_info(*function);
+    const InstId first = body.operand(part.id, 0);
+    if (info.content == ResultContent::Parsed) slice(Reason::Document).add({part.module, first});
+    // The slice would take all of the list, since it does not know the depth.
+    if (info.marks == MarkTransfer::Flatten) slice(reason).add(part.at(first));
+    if ((body.inst(part.id).flags & kExpandLast) != 0 && !part.path.empty())
+      return info.marks == MarkTransfer::Merge && body.inst(part.id).operand_count == 1;
+    constexpr MarkTransfer kPassing[] = {MarkTransfer::Convert, MarkTransfer::Merge,  MarkTransfer::Concat,
+                                         MarkTransfer::Values,  MarkTransfer::Lookup, MarkTransfer::Element,
+                                         MarkTransfer::Try};
+    return info.content == ResultContent::Kept || function == FunctionId::One ||
+           llvm::is_contained(kPassing, info.marks);
   }
 
   const Program& program_;
   IndexedSchemas schemas_;
   SecretUses& out_;
-  std::multimap<const ModuleBody*, std::pair<const ModuleBody*, const ModuleCallInfo*>> callers_;
+  const StaticModules modules_{program_};
+  std::map<const ModuleBody*, std::vector<uint32_t>> calls_;  // the static modules of a body
+  std::map<Reason, Slice> slices_;
   std::map<NameId, bool> names_;
-  std::vector<std::tuple<const ModuleBody*, InstId, Use>> todo_;
 };
 
 SecretUses::SecretUses(const Program& program, SchemaSource* schemas) { Search(program, schemas, *this).run(); }
