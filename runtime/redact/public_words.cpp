@@ -4,6 +4,7 @@
 #include <string>
 
 #include <llvm/ADT/StringExtras.h>
+#include <llvm/ADT/StringSet.h>
 
 #include "ir/base/secret_literals.h"
 #include "ir/base/secret_names.h"
@@ -66,9 +67,13 @@ bool is_in_loopback_address(std::string_view text, SecretMatch match) {
 }  // namespace
 
 bool is_common_word(std::string_view word) {
-  std::string sought = " ";
-  for (char c : word) sought += static_cast<char>(c >= 'A' && c <= 'Z' ? c + 32 : c);
-  return kCommonWords.find(sought + ' ') != std::string_view::npos;
+  static const llvm::StringSet<> kWords = [] {
+    llvm::StringSet<> out;
+    for (const llvm::StringRef one : llvm::split(kCommonWords, " "))
+      if (!one.empty()) out.insert(one);
+    return out;
+  }();
+  return kWords.contains(llvm::StringRef(word).lower());
 }
 
 bool is_in_ordinary_words(std::string_view text, SecretMatch match) {

@@ -7,8 +7,12 @@
 namespace pravo::runtime {
 
 bool holds_secret(std::string_view text, std::span<const Str> secrets) {
+  size_t shortest = SIZE_MAX;
+  for (const Str& secret : secrets)
+    if (secret.size() >= kShortestWithheld) shortest = std::min(shortest, secret.size());
+  if (shortest > text.size()) return false;
   bool has = false;
-  for_each_reading(text, kShortestWithheld, [&](const Reading& reading) {
+  for_each_reading(text, shortest, [&](const Reading& reading) {
     has = has || std::ranges::any_of(secrets, [&](const Str& secret) {
             return secret.size() >= kShortestWithheld && reading.text.find(secret.view()) != std::string::npos;
           });
