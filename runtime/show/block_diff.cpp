@@ -106,6 +106,11 @@ void Diff::block(const SchemaBlock* schema, const Value* before, const Value* af
       parts.push_back({name, part(before, name), part(after, name)});
     }
   }
+  // Providers that use the legacy SDK store an empty string for each unset argument.
+  if (whole == Mark::Delete || options_.forces_replacement)
+    std::erase_if(parts, [](const NamedChange& one) {
+      return is_there(one.before) && one.before->equals_raw(Value::string("")) && !is_there(one.after);
+    });
   members(parts, level, whole, style);
   if (schema == nullptr || !out_.notation().has_blocks) return;
   size_t hidden = 0;
