@@ -40,7 +40,9 @@ Suspicion suspicion_of_word(std::string_view name) {
   static const RE2 kOpen(R"((?i).*(login|ur[il]s?))");
   const NameMeaning meaning = meaning_of_name(name);
   if (meaning == NameMeaning::Password || name == "pin" || name.ends_with("_pin")) return Suspicion::Password;
-  if (meaning == NameMeaning::Token || matches_whole(name, kSecrets)) return Suspicion::Token;
+  static const RE2 kCount(R"((?i)(.*[_.-])?(max|min|num)[_.-].*s)");
+  if (meaning == NameMeaning::Token || (matches_whole(name, kSecrets) && !matches_whole(name, kCount)))
+    return Suspicion::Token;
   if ((meaning == NameMeaning::Setting && !matches_whole(name, kOpen)) || matches_whole(name, kDigest))
     return Suspicion::Setting;
   return is_masked_name(name) ? Suspicion::IfRandom : Suspicion::None;
@@ -145,7 +147,12 @@ Suspicion suspicion_of_file(std::string_view text, Suspicion of_path) {
   constexpr size_t kLongestWord = 200;
   text = llvm::StringRef(text).trim();
   const bool is_one_word = text.size() <= kLongestWord && text.find_first_of(" \t\r\n\"") == std::string_view::npos;
-  return is_one_word && !is_identifier_text(text) ? Suspicion::Token : of_path;
+  if (is_one_word && !is_identifier_text(text)) return Suspicion::Token;
+  static const RE2 kTableHeader(R"([\w"-]+(,[\w"-]+)+\r?)");
+  if (const std::string_view header = text.substr(0, text.find('\n')); matches_whole(header, kTableHeader))
+    for (const llvm::StringRef column : llvm::split(header, ","))
+      if (suspicion_of(column.trim("\"\r")) >= Suspicion::Token) return std::max(of_path, Suspicion::Token);
+  return of_path;
 }
 
 bool names_script(std::string_view argument) {
@@ -178,6 +185,15 @@ bool has_random_word(std::string_view text) {
     if (is_random) return !is_identifier_text(text);
   }
   return false;
+}
+
+bool has_chosen_password(std::string_view text) {
+  // Both cases and then digits or a symbol, or a symbol that names do not have.
+  static const RE2 kPattern(R"(.*[A-Z][a-z]{2,}.*(\d\d|[a-z]\d)|.*\w[!#%&^].*)");
+  llvm::SmallVector<llvm::StringRef> words;
+  llvm::SplitString(text, words, " \t\r\"',:;=/?@(){}[]");
+  return llvm::any_of(words,
+                      [](llvm::StringRef word) { return matches_whole(word, kPattern) && !is_identifier_text(word); });
 }
 
 std::vector<std::string_view> secret_parts(std::string_view text) {

@@ -32,6 +32,8 @@ bool names_script(std::string_view argument);
 bool is_named_secret(const Value& value, Suspicion suspicion);
 // Whether a text has a word like a generated password. Ids, commit hashes and digests are none.
 bool has_random_word(std::string_view text);
+// Whether it has a word like a password that a person has chosen, such as `Harbour-Lamp-2041`. Many names look alike.
+bool has_chosen_password(std::string_view text);
 // The parts of a script, URL or document that are secrets by their shape, in order. They may overlap.
 std::vector<std::string_view> secret_parts(std::string_view text);
 // Whether a text of unknown origin may be shown: it is very short, or an id, an address or a version.

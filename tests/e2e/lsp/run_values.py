@@ -41,6 +41,11 @@ class Hovered(WorkspaceTest):
 
 
 class Values(Hovered):
+    def test_a_table_with_a_column_of_passwords(self):
+        self.edit(block("locals", 'users = csvdecode(file("u.csv"))'), {"u.csv": f"name,password\nalice,{CANARY}\n"})
+        self.assert_no_canary("main.tf")
+        self.assertIn("alice", self.hover("users"))
+
     def test_equal_values_are_merged(self):
         self.edit(block("locals", 'name = "${var.stage}-${var.zone}"', "twice = var.size * 2"), ENVIRONMENTS)
         merged = ["dev, test: `2`, from `dev.tfvars:2`, `test.tfvars:2`", "prod: `6`, from `prod.tfvars:2`"]
@@ -198,6 +203,12 @@ _stage: *"dev" | "prod" @tag(stage)
 _loud: strings.ToUpper(_stage)
 home: pravo.#Env & {name: "HOME"}
 """
+
+    def test_the_default_of_a_sensitive_input(self):
+        self.edit(self.HEADER + f'_d: "{CANARY}"\na: pravo.#Env & {{name: "A", sensitive: true, default: _d}}\n'
+                  '_e: "shown"\nb: pravo.#Env & {name: "B", default: _e}\n', {})
+        self.assert_no_canary("main.cue")
+        self.assertIn("shown", self.hover("_e"))
 
     def test_tags_and_environments(self):
         self.edit(self.HEADER, {})

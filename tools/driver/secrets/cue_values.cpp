@@ -61,8 +61,10 @@ bool is_marked_struct(CueEvaluation& model, cue::Vertex& vertex) {
   if (schema.sensitive || (schema.attribute != nullptr && schema.attribute->write_only)) return true;
   const cue::ObjectKind kind = cue::object_definition(*object).kind;
   if (kind == cue::ObjectKind::Ephemeral) return schema.attribute != nullptr;
-  cue::Vertex* flag =
-      kind == cue::ObjectKind::Output ? cue::find_arc(*object, cx.syntax.regular("sensitive")) : nullptr;
+  const bool is_default = vertex.label == cx.syntax.regular("default");
+  if (kind == cue::ObjectKind::SecretEnv) return is_default;
+  const bool has_flag = kind == cue::ObjectKind::Output || (kind == cue::ObjectKind::Env && is_default);
+  cue::Vertex* flag = has_flag ? cue::find_arc(*object, cx.syntax.regular("sensitive")) : nullptr;
   if (flag == nullptr) return false;
   const auto* setting = cue_view(cx, *flag).scalar;
   return setting == nullptr || setting->kind() != cue::kBool || setting->as_bool();
