@@ -14,7 +14,10 @@
 namespace pravo::passes {
 
 Value SecretMarker::operator()(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
-  return mark_used(body, id, mark_by_kind(body, id, operands, value), /*for_display=*/false);
+  site_ = {&body, id};
+  Value out = mark_used(body, id, mark_by_kind(body, id, operands, value), /*for_display=*/false);
+  site_ = {};
+  return out;
 }
 
 Value SecretMarker::mark_for_display(const ModuleBody& body, InstId id, std::string_view name, const Value& value) {
@@ -29,7 +32,7 @@ Value SecretMarker::mark_used(const ModuleBody& body, InstId id, const Value& va
                                                  : part.with_marks(MarkSet::Sensitive);
     if (const Inst& inst = body.inst(id);
         any(out.marks()) && !any(inst.marks) && (inst.kind == OpKind::Variable || inst.kind == OpKind::Local))
-      guesses.emplace(program_->text(NameId(inst.payload)));
+      guesses[site_].emplace(program_->text(NameId(inst.payload)));
     return out;
   });
 }
@@ -51,7 +54,7 @@ Value SecretMarker::mark_named(std::string_view name, const Value& value, Suspic
   // A key that the source does not spell out may be a secret itself.
   if (out.deep_marks() != value.deep_marks() && value.is_known() && (is_input || suspicion > Suspicion::None) &&
       (!value.is_compound() || suspicion > Suspicion::None) && program_->names->find(name).valid())
-    guesses.emplace(name);
+    guesses[site_].emplace(name);
   return out;
 }
 
@@ -68,8 +71,9 @@ Value SecretMarker::mark_variable(const ModuleBody& body, InstId id, Value value
   const std::string_view base = path_basename(file);
   const Suspicion of_file = sources_->names.secret.contains(base) ? Suspicion::Password : suspicion_of_path(file);
   if (of_file == Suspicion::None || sources_->names.plain.contains(base)) return value;
-  guesses.emplace(base);
-  return mark_input(value, of_file);
+  Value out = mark_input(value, of_file);
+  if (any(out.deep_marks())) guesses[site_].emplace(base);
+  return out;
 }
 
 Value SecretMarker::mark_by_kind(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
@@ -153,7 +157,7 @@ Value SecretMarker::mark_file(std::string_view path, const Value& value) {
   const bool is_listed = sources_ != nullptr && sources_->names.secret.contains(base);
   file.of_path = std::max(file.of_path, is_listed ? Suspicion::Password : suspicion_of_path(path));
   const Suspicion suspicion = suspicion_of_file(value.as_string(), file.of_path);
-  if (suspicion > Suspicion::None && !file.is_declared) guesses.emplace(base);
+  if (suspicion > Suspicion::None && !file.is_declared) guesses[site_].emplace(base);
   return mark_input(value, suspicion);
 }
 

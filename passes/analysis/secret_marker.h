@@ -26,6 +26,8 @@ class SecretMarker {
   Value operator()(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value);
   // A value from outside of the configuration. Keys stay unmarked, so that instances can be named.
   Value mark_input(const Value& value, Suspicion suspicion) { return mark(value, suspicion, true); }
+  // Adds its unmarked strings to `released`.
+  void release(const Value& value);
   // Also marks a whole document that a secret is decoded from.
   Value mark_for_display(const ModuleBody& body, InstId id, std::string_view name, const Value& value);
 
@@ -33,8 +35,10 @@ class SecretMarker {
   std::function<void(const Value&, bool is_whole)> on_secret = [](const Value&, bool) {};
   // The strings that `nonsensitive` has returned, with which users correct a guess.
   std::set<std::string, std::less<>> released;
-  // The names at which it has marked something, as SecretNames has them.
-  std::set<std::string, std::less<>> guesses;
+  // The names at which it has marked something, as SecretNames has them, by the instruction that had the value. Those
+  // of mark_input() have no body.
+  using Site = std::pair<const ModuleBody*, InstId>;
+  std::map<Site, std::set<std::string, std::less<>>> guesses;
 
  private:
   struct FileText {
@@ -47,7 +51,6 @@ class SecretMarker {
   Value mark_used(const ModuleBody& body, InstId id, const Value& value, bool for_display);
   Value mark_named(std::string_view name, const Value& value, Suspicion suspicion, bool is_input);
   Value mark_variable(const ModuleBody& body, InstId id, Value value);
-  void release(const Value& value);
   Value mark(const Value& value, Suspicion suspicion, bool is_input);
   Value mark_scalar(const Value& value, Suspicion suspicion, bool is_input) const;
   Value mark_selected(std::string_view name, const Value& value);
@@ -56,6 +59,7 @@ class SecretMarker {
 
   const Program* program_;
   const SecretSources* sources_;
+  Site site_{};
   std::map<const char*, FileText> files_;
   // Many instances get one shared value. The original is held, so that no other gets its bits.
   std::map<std::tuple<std::pair<uint64_t, uint64_t>, Suspicion, bool>, std::pair<Value, Value>> marked_;

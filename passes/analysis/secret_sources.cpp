@@ -1,7 +1,5 @@
 #include "passes/analysis/secret_sources.h"
 
-#include <algorithm>
-
 #include "ir/functions/functions.h"
 #include "passes/analysis/secret_marker.h"
 
@@ -20,10 +18,15 @@ bool may_bring_secret(const Program& program, const ModuleBody& body, InstId id,
   }
   if (inst.kind == OpKind::Call) {
     const std::optional<FunctionId> function = find_function(program.text(NameId(inst.payload)));
-    return !function || function_info(*function).purity == Purity::Files || function_info(*function).content == ResultContent::Parsed;
+    return !function || function_info(*function).purity == Purity::Files ||
+           function_info(*function).content == ResultContent::Parsed;
   }
   if (inst.kind == OpKind::Resource) return is_suspect(body.resources[inst.payload].name);
-  if (inst.kind == OpKind::Object) return std::ranges::any_of(body.fields(id), is_suspect);
+  for (uint32_t i = 0; inst.kind == OpKind::Object && i < inst.operand_count; ++i) {
+    // `key = each.key` repeats a part of an address.
+    const bool is_key = body.inst(body.operand(id, i)).kind == OpKind::Key;
+    if (suspicion_of(program.text(body.fields(id)[i])) > (is_key ? Suspicion::IfRandom : Suspicion::None)) return true;
+  }
   if (inst.kind == OpKind::Variable || inst.kind == OpKind::Local || inst.kind == OpKind::Output ||
       inst.kind == OpKind::Attr)
     return is_suspect(NameId(inst.payload));

@@ -21,6 +21,7 @@ struct SecretSources {
   std::map<NameId, std::string> input_files{};  // that give the root variables their values
   // The secrets among the constants that a front end has folded, each with what may be shown of it.
   std::map<std::string, std::string, std::less<>> constants{};
+  std::set<std::string, std::less<>> constant_names{};  // of the fields in which they are written
 };
 
 // False if no name, constant, file or data source can bring a secret into the program. Its inputs and the sensitive

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "passes/trace/mark_walk.h"
 #include "ir/functions/functions.h"
+#include "passes/trace/mark_walk.h"
 
 namespace pravo::passes {
 
@@ -121,9 +121,7 @@ std::vector<SecretSource> Explainer::sources(ContextId context, ModuleId module,
   return MarkWalk(*this, mark, tracing).run(context, module, inst, demand, limit);
 }
 
-bool is_one_way_function(std::string_view name) {
-  return content_of_result(name) == ResultContent::OneWay;
-}
+bool is_one_way_function(std::string_view name) { return content_of_result(name) == ResultContent::OneWay; }
 
 std::string_view selected_name(const Program& program, const ModuleBody& body, InstId id) {
   const Inst& inst = body.inst(id);

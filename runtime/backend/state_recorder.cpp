@@ -178,6 +178,8 @@ void StateRecorder::set_output(const std::string& name, const Value& value, bool
   StateOutput& output = state_.outputs[name];
   changed_ |= output.sensitive != sensitive || !output.value.equals_raw(marked);
   if (hidden.empty() && output.value.equals_raw(marked)) hidden = output.hidden;
+  if (sensitive) hidden.clear();
+  changed_ |= hidden != output.hidden;
   output = {std::move(marked), sensitive, std::move(hidden)};
 }
 

@@ -105,7 +105,8 @@ struct Plan {
   std::map<std::pair<std::string, InstId>, Value> promised_outputs;
   std::vector<PlannedFile> files;
   ReviewRecord review;
-  std::shared_ptr<SecretFlow> secret_flow;  // where PlanOptions ask for it; not saved
+  std::shared_ptr<SecretFlow> secret_flow;    // where PlanOptions ask for it; not saved
+  std::shared_ptr<SecretFlow> declared_flow;  // of declared sources alone, if one has lost its mark; not saved
   // Of a specification with drift: the attributes that the changes refer to. No path has more than one step.
   std::optional<std::vector<RelevantAttribute>> relevant;
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it

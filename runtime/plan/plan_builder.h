@@ -30,6 +30,7 @@ class PlanBuilder {
   void add_generated(GeneratedConfig config) { plan_.generated.push_back(std::move(config)); }
 
   void set_secret_flow(std::shared_ptr<SecretFlow> flow) { plan_.secret_flow = std::move(flow); }
+  void set_declared_flow(std::shared_ptr<SecretFlow> flow) { plan_.declared_flow = std::move(flow); }
 
   // --- what the apply may rely on
   void add_expansion(const std::string& address, PlannedExpansion keys) { plan_.expansions[address] = std::move(keys); }

@@ -19,6 +19,18 @@ void append_review_list(std::string& out, std::string_view name, const Items& it
   out += ']';
 }
 
+void append_redacted(std::string& out, const std::string& prefix, const Redactions& redactions) {
+  append_review_list(out, prefix + "values", redactions.values, [&](const auto& entry) {
+    append_json_string(out += R"({"of":)", entry.first, false);
+    append_value(out += R"(,"before":)", entry.second.first);
+    append_value(out += R"(,"after":)", entry.second.second);
+    out += '}';
+  });
+  append_review_list(out, prefix + "texts", redactions.texts, [&](const auto& entry) {
+    out += format_text_fields({{"of", entry.first}, {"shown", entry.second}});
+  });
+}
+
 std::map<std::string, std::string> read_review_texts(JsonReader& reader) {
   std::map<std::string, std::string> out;
   read_members(reader, [&](std::string_view key) { out[std::string(key)] = read_text(reader); });
@@ -51,10 +63,7 @@ std::string ReviewRecord::hidden_of_object(const std::string& address) const {
   return found == hidden->end() ? std::string(kNothingHidden) : found->second;
 }
 
-std::string ReviewRecord::hidden_of_output(const std::string& name) const {
-  const std::string record = hidden_of_object("output " + name);
-  return record == kNothingHidden ? "" : record;
-}
+std::string ReviewRecord::hidden_of_output(const std::string& name) const { return hidden_of_object("output " + name); }
 
 std::string either_record(const std::string& a, const std::string& b) {
   if (b == kNothingHidden || a.find(b) != std::string::npos) return a;
@@ -74,15 +83,12 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
                                {"address", one.address},
                                {"help", one.help}});
   });
-  append_review_list(out, "values", redactions.values, [&](const auto& entry) {
-    append_json_string(out += R"({"of":)", entry.first, false);
-    append_value(out += R"(,"before":)", entry.second.first);
-    append_value(out += R"(,"after":)", entry.second.second);
-    out += '}';
-  });
-  append_review_list(out, "texts", redactions.texts, [&](const auto& entry) {
-    out += format_text_fields({{"of", entry.first}, {"shown", entry.second}});
-  });
+  append_redacted(out, "", redactions);
+  if (!record.in_text.values.empty() || !record.in_text.texts.empty())
+    append_redacted(out, "declared_", record.in_text);
+  if (!record.unmarked_secrets.empty())
+    append_review_list(out, "unmarked_secrets", record.unmarked_secrets,
+                       [&](const std::string& text) { append_json_string(out, text, false); });
   if (record.hidden)
     append_review_list(out, "hidden", *record.hidden, [&](const auto& entry) {
       out += format_text_fields({{"of", entry.first}, {"record", entry.second}});
@@ -107,6 +113,7 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
   Redactions& redactions = record.redactions;
   redactions.is_present = true;
   read_members(reader, [&](std::string_view key) {
+    Redactions& of_view = key.starts_with("declared_") ? record.in_text : redactions;
     if (key == "root") {
       record.root = read_text(reader);
     } else if (key == "secrets" || key == "old_values") {
@@ -118,12 +125,12 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
                                    one["severity"] == "error" ? Severity::Error : Severity::Warning, one["place"],
                                    one["address"], one["help"]});
       });
-    } else if (key == "values") {
-      read_elements(reader, [&] { read_redacted_values(reader, shapes, redactions); });
-    } else if (key == "texts") {
+    } else if (key == "values" || key == "declared_values") {
+      read_elements(reader, [&] { read_redacted_values(reader, shapes, of_view); });
+    } else if (key == "texts" || key == "declared_texts") {
       read_elements(reader, [&] {
         auto one = read_review_texts(reader);
-        redactions.texts.emplace(one["of"], one["shown"]);
+        of_view.texts.emplace(one["of"], one["shown"]);
       });
     } else if (key == "hidden") {
       std::map<std::string, std::string>& hidden = record.hidden.emplace();
@@ -131,6 +138,8 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
         auto one = read_review_texts(reader);
         hidden.emplace(one["of"], one["record"]);
       });
+    } else if (key == "unmarked_secrets") {
+      read_elements(reader, [&] { record.unmarked_secrets.push_back(read_text(reader)); });
     } else if (key == "guesses") {
       read_elements(reader, [&] { redactions.guesses.push_back(read_text(reader)); });
     } else if (key == "renames") {

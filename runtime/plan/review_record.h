@@ -25,7 +25,7 @@ struct PlanFinding {
   std::string text() const;
 };
 
-// What comments and pages show in place of the plan's own values and texts.
+// What a view shows in place of the plan's own values and texts.
 struct Redactions {
   bool is_present = false;                                // false in a plan of an earlier release
   std::map<std::string, std::pair<Value, Value>> values;  // before and after, by the kind and address of a change
@@ -37,11 +37,15 @@ struct Redactions {
 };
 
 inline constexpr std::string_view kNothingHidden = "{}";
+// In a record, beside the attributes: the same record for declared sources alone.
+inline constexpr std::string_view kDeclaredMember = "[declared]";
 
 struct ReviewRecord {
   std::string root;  // "./live/app" below the top of a repository, and otherwise the name of its directory
   std::vector<PlanFinding> findings;
   Redactions redactions;
+  Redactions in_text;  // for the text of `plan` and `apply`, which hides only what comes from declared sources
+  std::vector<std::string> unmarked_secrets;  // what that hides, for the messages of the apply
   // What the apply stores as InstanceObject::hidden, by address or "output NAME", unless nothing is hidden. Nothing in
   // a plan whose secrets were not traced.
   std::optional<std::map<std::string, std::string>> hidden;

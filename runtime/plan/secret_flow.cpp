@@ -7,6 +7,9 @@
 #include "ir/base/trim.h"
 #include "ir/value/json_codec.h"
 #include "passes/analysis/secret_classifier.h"
+#include "runtime/plan/review_record.h"
+#include "runtime/redact/secret_filter.h"
+#include "runtime/redact/withhold.h"
 
 namespace pravo::runtime {
 
@@ -42,6 +45,42 @@ Value parts_of_outline(const Value& outline) {
   std::vector<Value> lines;
   for (const llvm::StringRef line : llvm::split(text, "\n")) lines.push_back(parts_of_outline(Value::string(line)));
   return Value::tuple(std::move(lines));
+}
+
+Value parse_record(std::string_view stored, bool with_guesses) {
+  const Value record = json_document(stored);
+  if (with_guesses || record.is_null()) return parts_of_outline(record);
+  // A record may be a list of records.
+  std::vector<Value> declared;
+  record.walk([&](std::span<const PathStep>, const Value& part) {
+    if (part.kind() != ValueKind::Object) return true;
+    if (const Value* member = part.find(kDeclaredMember)) declared.push_back(*member);
+    return false;
+  });
+  return parts_of_outline(Value::tuple(std::move(declared)));
+}
+
+bool hides_declared(std::string_view stored) { return stored.find(kDeclaredMember) != std::string_view::npos; }
+
+bool repeats_secret(std::string_view text, std::span<const Str> secrets) {
+  constexpr size_t kShortest = 5;
+  const auto is_part = [&](const Str& secret) {
+    return secret.size() >= kShortest && text.find(secret.view()) != std::string_view::npos;
+  };
+  return std::ranges::any_of(secrets, is_part) || holds_secret(text, secrets);
+}
+
+bool repeats_own_secret(const Value& object) {
+  if (!any(object.deep_marks())) return false;
+  const std::vector<Str> secrets = secret_texts({&object, 1});
+  bool repeats = false;
+  object.walk([&](std::span<const PathStep>, const Value& part) {
+    if (repeats || secrets.empty() || any(part.marks())) return false;
+    if (const std::string text = scalar_text(part); !text.empty())
+      repeats = std::ranges::count(secrets, text, &Str::view) > 0 || repeats_secret(text, secrets);
+    return true;
+  });
+  return repeats;
 }
 
 std::string without_secret_parts(std::string_view text) {

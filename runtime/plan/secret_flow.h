@@ -19,15 +19,17 @@ inline constexpr std::string_view kWithheldText = "(withheld)";
 inline constexpr std::string_view kDecodedLine = "(decoded)\n";
 
 struct SecretFlow {
-  TextSet secrets;   // the strings and numbers that are secrets, or are computed from one
-  TextSet released;  // by `nonsensitive`
-  TextSet keys;      // of instances that a secret may have named
+  bool has_guesses = true;  // false if only declared sources count
+  TextSet secrets;          // the strings and numbers that are secrets, or are computed from one
+  TextSet foreign;          // those that another root has declared
+  TextSet released;         // by `nonsensitive`
+  TextSet keys;             // of instances that a secret may have named
   // For some of `secrets`: what the same template or encoding gives with kWithheldText for each secret operand.
   std::map<std::string, std::string, std::less<>> outlines;
   // By address, the arguments of an instance or the value of an output, as objects and tuples whose secret parts are
   // marked. A document with an outline is split into its parts.
   std::map<std::string, Value> configs;
-  TextSet guesses;        // the names of the variables, keys and files that were taken for secrets
+  TextSet guesses;        // the names of the variables, keys and files that were taken for secrets and reach a change
   bool is_traced = true;  // false for a plan of an earlier release, in which only copies can be sought
   Diagnostics failures;   // of expressions, worded without the secrets
 };
@@ -40,6 +42,15 @@ Value json_document(std::string_view text);
 Value with_loose_parts(const Value& compound, llvm::function_ref<Value(const Value&)> part_of);
 // Splits the documents with kWithheldText into their parts and lines, and marks those that have it.
 Value parts_of_outline(const Value& outline);
+// A stored record in the form of SecretFlow::configs; null if there is none.
+Value parse_record(std::string_view stored, bool with_guesses);
+// Whether a stored record hides something that comes from a declared source, and has lost its mark.
+bool hides_declared(std::string_view stored);
+// Whether the text holds one of the secrets, encoded or not. A very short one may be there by chance, and does not
+// count.
+bool repeats_secret(std::string_view text, std::span<const Str> secrets);
+// Whether an unmarked part of the object repeats a marked one.
+bool repeats_own_secret(const Value& object);
 // With kWithheldText for each of passes::secret_parts().
 std::string without_secret_parts(std::string_view text);
 

@@ -7,6 +7,7 @@
 
 #include "ir/value/json_shapes.h"
 #include "runtime/show/diff.h"
+#include "runtime/show/publication.h"
 #include "runtime/state/registry_schemas.h"
 #include "runtime/support/visible.h"
 
@@ -17,6 +18,10 @@ namespace {
 std::string invocation_comment(std::string_view text, const RenderOptions& options) {
   return fmt::format("  # {}{}{}\n", options.color ? "\033[1m" : "", visible_line(text),
                      options.color ? "\033[0m" : "");
+}
+
+std::string redacted_block(const Plan& plan, const ActionInvocation& invocation, const RenderOptions& options) {
+  return invocation_block(options.show_sensitive ? invocation : as_published(plan, invocation, View::Text), options);
 }
 
 void write_lifecycle_trigger(JsonWriter& w, const LifecycleTrigger& trigger) {
@@ -56,7 +61,8 @@ std::string invocation_reason(const ActionInvocation& invocation) {
                                                                                                  : "updated");
 }
 
-std::string render_triggered(std::span<const ActionInvocation* const> sequence, const RenderOptions& options) {
+std::string render_triggered(const Plan& plan, std::span<const ActionInvocation* const> sequence,
+                             const RenderOptions& options) {
   std::string out;
   std::optional<bool> before;
   for (const ActionInvocation* invocation : sequence) {
@@ -67,7 +73,7 @@ std::string render_triggered(std::span<const ActionInvocation* const> sequence, 
                          is_of_destroy(invocation->trigger->event) ? "the destroy" : "this change");
     if (!invocation->address.key.is_none())
       out += fmt::format("    # {}\n", visible_line(invocation->address.to_string()));
-    out += invocation_block(*invocation, options);
+    out += redacted_block(plan, *invocation, options);
   }
   return out + "\n";
 }
@@ -77,7 +83,7 @@ std::string render_invoked(const Plan& plan, const RenderOptions& options) {
   for (const ActionInvocation& invocation : plan.invocations)
     if (!invocation.trigger)
       out += invocation_comment(invocation.address.to_string() + " will be invoked", options) +
-             invocation_block(invocation, options) + "\n";
+             redacted_block(plan, invocation, options) + "\n";
   return out;
 }
 

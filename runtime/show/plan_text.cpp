@@ -13,6 +13,7 @@
 #include "runtime/show/drift.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/likely_moves.h"
+#include "runtime/show/publication.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 
@@ -110,7 +111,7 @@ bool destroys_imported(const InstanceChange& change) { return change.is_import()
 
 namespace {
 
-std::string render_change(const InstanceChange& change, const RenderOptions& options,
+std::string render_change(const Plan& plan, const InstanceChange& change, bool is_drift, const RenderOptions& options,
                           const std::vector<std::string>& remarks = {}) {
   ActionLook how = look(change.action);
   std::string out = "  ";
@@ -141,7 +142,8 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   for (const std::string& remark : remarks) out += fmt::format("  # ({})\n", remark);
   if (only_marks_change(change)) out += "  # (only sensitivity changes; the values are unchanged)\n";
 
-  return out + change_diff(change, options);
+  if (options.show_sensitive || plan.review.in_text.values.empty()) return out + change_diff(change, options);
+  return out + change_diff(as_published(plan, change, is_drift, View::Text), options);
 }
 
 // Tools search plans for some of Terraform's sentences. With no product to imitate, those that Atlantis and Terratest
@@ -355,7 +357,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
   const std::vector<InstanceChange> drift = drift_to_tell(plan, options.relevant);
   std::string moved;
   for (const InstanceChange& change : drift)
-    if (change.action == Action::NoOp) moved += render_change(change, options) + "\n";
+    if (change.action == Action::NoOp) moved += render_change(plan, change, true, options) + "\n";
   if (!moved.empty()) out += bold("These objects will move to new addresses in the state:") + "\n\n" + moved;
   const bool drifted = std::any_of(drift.begin(), drift.end(), [](const auto& c) { return c.action != Action::NoOp; });
   if (drifted) {
@@ -363,7 +365,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     out += bold("Objects have changed outside of this configuration since the last apply:") + "\n\n";
     for (const InstanceChange& change : drift) {
       if (change.action == Action::NoOp) continue;
-      std::string text = render_change(change, options);
+      std::string text = render_change(plan, change, true, options);
       // What has happened already is told as such.
       std::string_view from = change.action == Action::Delete ? "will be destroyed" : "will be updated in-place";
       std::string_view to = change.action == Action::Delete ? "has been deleted" : "has changed";
@@ -391,12 +393,12 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     const ChangeRemarks remarks(plan);
     for (const InstanceChange& change : plan.changes) {
       if (!change.is_news()) continue;
-      out += render_change(change, options, remarks.of(change)) + "\n";
+      out += render_change(plan, change, false, options, remarks.of(change)) + "\n";
       if (const auto sequence = destroy_sequence(of_destroys, change); !sequence.empty())
-        out += render_triggered(sequence, options);
+        out += render_triggered(plan, sequence, options);
       if (!triggered.empty() && change.deposed.empty())
         if (const auto found = triggered.find(change.address.to_string()); found != triggered.end())
-          out += render_triggered(found->second, options);
+          out += render_triggered(plan, found->second, options);
       drain_if_full(out, sink);
     }
     out += render_likely_moves(plan);
@@ -404,7 +406,10 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     out += bold(plan_summary(plan)) + "\n";
     out += render_graph_line(plan, options);
   }
-  std::string outputs = render_outputs_change(plan.outputs, options);
+  std::vector<OutputChange> shown_outputs = plan.outputs;
+  for (OutputChange& change : shown_outputs)
+    if (!options.show_sensitive) change = as_published(plan, change, View::Text);
+  std::string outputs = render_outputs_change(shown_outputs, options);
   if (!outputs.empty()) {
     if (acts) out += '\n';
     out += bold("Changes to Outputs:") + "\n" + outputs;

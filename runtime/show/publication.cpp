@@ -4,11 +4,15 @@
 
 #include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
+#include <llvm/ADT/StringExtras.h>
 
 #include "ir/program/address_syntax.h"
 #include "ir/value/json_codec.h"
+#include "ir/value/with_elements.h"
 #include "runtime/show/audit.h"
 #include "runtime/show/value_redactor.h"
+#include "runtime/state/registry_schemas.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -31,37 +35,78 @@ std::vector<std::string_view> instance_keys(const InstanceAddress& address) {
   return out;
 }
 
+template <class AnyPlan, class Visit>
+void for_each_plan_message(AnyPlan& plan, const Visit& visit) {
+  for (auto& result : plan.preflight.checks) visit(result.message, result.address);
+  for (auto& check : plan.checks)
+    for (auto& object : check.objects)
+      for (auto& message : object.messages) visit(message, object.address);
+}
+
+const Redactions& redactions_of(const Plan& plan, View view) {
+  return view == View::Text ? plan.review.in_text : plan.review.redactions;
+}
+
 // Redacts the changes of a plan, and notes for its apply what was hidden.
 class PlanRedactor {
  public:
-  PlanRedactor(Plan& plan, SecretFlow& flow, bool is_published, SecretCopies declared = {})
+  // Without `out` it only records. With `providers` it also looks for copies of the plan's sensitive values.
+  PlanRedactor(Plan& plan, SecretFlow& flow, Redactions* out, provider::Registry* providers = nullptr)
       : plan_(plan),
         flow_(flow),
-        is_published_(is_published),
-        hidden_(plan.review.hidden.emplace()),
-        secrets_{flow, {}, std::move(declared)} {
+        out_(out),
+        hidden_(plan.review.hidden ? *plan.review.hidden : plan.review.hidden.emplace()),
+        secrets_{flow, {}, [this](std::string_view text) { return holds_declared(text); }} {
+    if (providers != nullptr) schemas_.emplace(*providers);
     for (const std::string& text : flow.secrets)
       if (!flow.outlines.contains(text) && !flow.released.contains(text)) secrets_.copies.add(Value::string(text));
+    for (const InstanceChange& change : plan.drift) drifted_.insert(change.address);
   }
+  PlanRedactor(const PlanRedactor&) = delete;
 
-  const SecretCopies& declared() const { return secrets_.declared; }
+  const TextSet& old_secrets() const { return old_secrets_; }
+
+  bool holds_declared(std::string_view text) {
+    if (!schemas_ || text.empty()) return false;
+    if (!declared_) declared_.emplace(declared_secrets(plan_, schemas_->registry()));
+    return declared_->find(text) != nullptr;
+  }
 
   void run() {
     for (const InstanceChange& change : plan_.changes) add_object(change, false);
     for (const OutputChange& change : plan_.outputs) add_output(change);
-    if (!all_recorded_.value_or(true) && skips_output()) postpone_first_records();
-    if (!is_published_) return;
+    if (out_ == nullptr) return;
     for (const InstanceChange& change : plan_.drift) add_object(change, true);
     for (const ActionInvocation& invocation : plan_.invocations)
       add(redaction_key(plan_, invocation), {{}, invocation.config, config_of(invocation.address.to_string())}, true);
     flow_.keys.erase("");
-    plan_.review.redactions.keys.assign(flow_.keys.begin(), flow_.keys.end());
+    if (flow_.has_guesses) out_->keys.assign(flow_.keys.begin(), flow_.keys.end());
     // Providers and policies may quote an old value.
-    flow_.secrets.merge(old_secrets_);
+    flow_.secrets.insert(old_secrets_.begin(), old_secrets_.end());
+    add_messages();
   }
 
  private:
   using Attributes = std::vector<std::pair<Str, Value>>;
+
+  void add_messages() {
+    // Most plans have no such text.
+    std::unique_ptr<const MessageRedactor> messages;
+    const auto add_text = [&](const std::string& text, std::string_view address) {
+      if (!flow_.has_guesses && secrets_.copies.find(text) == nullptr) return;
+      if (!messages) messages = std::make_unique<MessageRedactor>(flow_, out_->keys);
+      std::string shown = holds_declared(text) ? std::string(SecretFilter::kShown) : messages->shown(text, address);
+      if (shown != text) out_->texts.emplace(text, std::move(shown));
+    };
+    for_each_plan_message(plan_, add_text);
+    for (const InstanceChange& change : plan_.changes)
+      if (change.is_import()) add_text(change.import.text(), {});
+  }
+
+  // Whether something may be hidden of values that neither the configuration nor the record calls secret.
+  bool needs_search(const Value& before, const Value& after, bool is_news) const {
+    return is_news && out_ != nullptr && (flow_.has_guesses || repeats_own_secret(before) || repeats_own_secret(after));
+  }
 
   Value config_of(const std::string& address) const {
     const auto found = flow_.configs.find(address);
@@ -69,17 +114,18 @@ class PlanRedactor {
   }
 
   Attributes add(const std::string& key, const ValueRedactor::Change& change, bool is_news) {
-    const bool is_shown = is_news && is_published_;
+    const bool is_shown = is_news && out_ != nullptr;
     // An object that is imported, or that another program has written, may hold a copy.
     const bool may_hold_copy = change.record.is_null() && !change.before.is_null() && !secrets_.copies.empty();
-    if (!is_shown && !may_hold_copy && !any(change.config.deep_marks() | change.record.deep_marks())) return {};
+    if (!may_hold_copy && !any(change.config.deep_marks() | change.record.deep_marks()) &&
+        !needs_search(change.before, change.after, is_news))
+      return {};
     ValueRedactor redactor(secrets_, change);
     std::pair<Value, Value> shown = redactor.redact();
     if (is_shown && (shown.first.bits() != change.before.bits() || shown.second.bits() != change.after.bits())) {
-      Redactions& out = plan_.review.redactions;
-      out.values[key] = std::move(shown);
-      out.secrets += redactor.withheld() - redactor.withheld_in_doubt();
-      out.old_values += redactor.withheld_in_doubt();
+      out_->values[key] = std::move(shown);
+      out_->secrets += redactor.withheld() - redactor.withheld_in_doubt();
+      out_->old_values += redactor.withheld_in_doubt();
     }
     old_secrets_.insert(redactor.old_secrets().begin(), redactor.old_secrets().end());
     return change.is_drift ? Attributes() : redactor.record();
@@ -87,6 +133,10 @@ class PlanRedactor {
 
   void keep(const std::string& key, Attributes record) {
     if (record.empty()) return;
+    if (!flow_.has_guesses)
+      record = {{Str(kDeclaredMember), Value::object(std::move(record))}};
+    else if (const Value of_text = json_document(hidden_[key]); of_text.is_compound())
+      record.emplace_back(of_text.key(0), of_text.element(0));
     const Result<std::string> text = encode_json(Value::object(std::move(record)));
     hidden_[key] = text.ok() ? *text : "";
   }
@@ -94,15 +144,19 @@ class PlanRedactor {
   void add_object(const InstanceChange& change, bool is_drift) {
     const InstanceObject* prior = prior_object(plan_, change);
     const std::string_view stored = prior == nullptr ? std::string_view() : prior->hidden;
-    if (prior != nullptr && change.address.resource.mode == ResourceMode::Managed)
-      all_recorded_ = all_recorded_.value_or(true) && !stored.empty();
-    if (!(is_published_ && change.is_news()) && flow_.configs.empty() && stored.size() <= kNothingHidden.size()) return;
+    const bool hid_something = flow_.has_guesses ? stored.size() > kNothingHidden.size() : hides_declared(stored);
+    if (!hid_something && flow_.configs.empty() && !needs_search(change.before, change.after, change.is_news())) return;
     const std::string address = change.address.to_string();
-    const Value old = parts_of_outline(json_document(stored));
-    Attributes record = add(redaction_key(change, is_drift),
-                            {change.before, change.after, config_of(address), old, change.address.resource.type,
-                             change.address.resource.name, is_drift},
-                            change.is_news());
+    const ResourceAddress& resource = change.address.resource;
+    const Value old = parse_record(stored, flow_.has_guesses);
+    ValueRedactor::Change sides{change.before, change.after, config_of(address), old, resource.type,
+                                resource.name, is_drift};
+    if (schemas_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address))
+      if (const Schema* schema = schemas_->schema(change.provider, resource, change.before))
+        sides.unchanged = &schema->block;
+    Attributes record = add(redaction_key(change, is_drift), sides, change.is_news());
+    // The text has all addresses, since commands need them.
+    if (!flow_.has_guesses) return keep(address, std::move(record));
     const bool is_configured = is_drift ? flow_.configs.contains(address) : !change.after.is_null();
     if (const auto earlier =
             change.has_moved() ? plan_.addresses().parse_instance(change.previous_address) : std::nullopt)
@@ -111,7 +165,7 @@ class PlanRedactor {
     std::vector<Value> positions;
     for (int64_t position = 0; const std::string_view key : instance_keys(change.address)) {
       if ((flow_.secrets.contains(key) && !passes::is_identifier_text(key)) ||
-          (!flow_.is_traced && declared().find(key) != nullptr))
+          (!flow_.is_traced && holds_declared(key)))
         flow_.keys.emplace(key);
       if (!key.empty() && flow_.keys.contains(key)) positions.push_back(Value::number(position));
       ++position;
@@ -126,32 +180,18 @@ class PlanRedactor {
     for (size_t i = 0; i < keys.size(); ++i) {
       const bool was_hidden = positions != nullptr && positions->is_compound() &&
                               std::ranges::count(positions->elements(), std::to_string(i), scalar_text) > 0;
-      if (was_hidden || declared().find(keys[i]) != nullptr ||
+      if (was_hidden || holds_declared(keys[i]) ||
           (record.kind() != ValueKind::Object && secrets_.copies.find(keys[i]) != nullptr))
         flow_.keys.emplace(keys[i]);
     }
-  }
-
-  bool skips_output() const {
-    return std::ranges::any_of(plan_.prior.outputs, [&](const auto& output) {
-      return std::ranges::count(plan_.outputs, output.first, &OutputChange::name) == 0;
-    });
-  }
-
-  // They would make add_output() take an output for public that a targeted apply has not evaluated.
-  void postpone_first_records() {
-    for (const InstanceChange& change : plan_.changes)
-      if (const InstanceObject* prior = prior_object(plan_, change); prior != nullptr && prior->hidden.empty())
-        hidden_[change.address.to_string()].clear();
   }
 
   void add_output(const OutputChange& change) {
     if (change.sensitive) return;
     const auto named = [&](const Value& value) { return Value::object({{Str(change.name), value}}); };
     const auto prior = plan_.prior.outputs.find(change.name);
-    Value old = prior == plan_.prior.outputs.end() ? Value() : parts_of_outline(json_document(prior->second.hidden));
-    // A public output gets no record. Other programs drop all records, so the objects tell who wrote the state.
-    if (old.is_null() && all_recorded_.value_or(false)) old = json_document(kNothingHidden);
+    const Value old =
+        prior == plan_.prior.outputs.end() ? Value() : parse_record(prior->second.hidden, flow_.has_guesses);
     const Value config = config_of(plan_.addresses().named(NameKind::Output, change.name));
     keep(redaction_key(change),
          add(redaction_key(change), {named(change.before), named(change.after), named(config), old},
@@ -160,20 +200,14 @@ class PlanRedactor {
 
   Plan& plan_;
   SecretFlow& flow_;
-  const bool is_published_;
+  Redactions* out_;
   std::map<std::string, std::string>& hidden_;
   PlanSecrets secrets_;
   TextSet old_secrets_;
-  std::optional<bool> all_recorded_;  // nothing if the state has no object
+  std::optional<RegistrySchemas> schemas_;
+  std::optional<SecretCopies> declared_;
+  std::set<InstanceAddress> drifted_;
 };
-
-template <class AnyPlan, class Visit>
-void for_each_plan_message(AnyPlan& plan, const Visit& visit) {
-  for (auto& result : plan.preflight.checks) visit(result.message, result.address);
-  for (auto& check : plan.checks)
-    for (auto& object : check.objects)
-      for (auto& message : object.messages) visit(message, object.address);
-}
 
 }  // namespace
 
@@ -205,37 +239,45 @@ Diagnostic MessageRedactor::shown(Diagnostic d) const {
   return d;
 }
 
-void record_hidden_parts(Plan& plan, SecretFlow& flow) { PlanRedactor(plan, flow, /*is_published=*/false).run(); }
+void redact_text(Plan& plan) {
+  SecretFlow untraced;
+  untraced.has_guesses = false;
+  SecretFlow& flow = plan.declared_flow ? *plan.declared_flow : untraced;
+  PlanRedactor redactor(plan, flow, &plan.review.in_text);
+  redactor.run();
+  // A saved plan has these values anyway, unlike the other secrets of the flow.
+  std::ranges::set_union(flow.foreign, redactor.old_secrets(), std::back_inserter(plan.review.unmarked_secrets));
+}
+
+void record_hidden_parts(Plan& plan, SecretFlow& flow) { PlanRedactor(plan, flow, nullptr).run(); }
 
 void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers) {
-  PlanRedactor redactor(plan, flow, /*is_published=*/true, declared_secrets(plan, providers));
-  redactor.run();
   Redactions& out = plan.review.redactions;
+  PlanRedactor(plan, flow, &out, &providers).run();
   out.is_present = true;
-  // Most plans have no such text.
-  std::unique_ptr<const MessageRedactor> messages;
-  const auto add_text = [&](const std::string& text, std::string_view address) {
-    if (!messages) messages = std::make_unique<MessageRedactor>(flow, out.keys);
-    std::string shown =
-        redactor.declared().find(text) != nullptr ? std::string(SecretFilter::kShown) : messages->shown(text, address);
-    if (shown != text) out.texts.emplace(text, std::move(shown));
-  };
-  for_each_plan_message(plan, add_text);
-  for (const InstanceChange& change : plan.changes)
-    if (change.is_import()) add_text(change.import.text(), {});
   out.secrets += out.keys.size() + out.texts.size();
   if (out.secrets > 0) out.guesses.assign(flow.guesses.begin(), flow.guesses.end());
 }
 
-InstanceChange as_published(const Plan& plan, InstanceChange change, bool is_drift) {
-  const auto& values = plan.review.redactions.values;
-  if (const auto found = values.find(redaction_key(change, is_drift)); found != values.end())
-    std::tie(change.before, change.after) = found->second;
+InstanceChange as_published(const Plan& plan, InstanceChange change, bool is_drift, View view) {
+  const auto& values = redactions_of(plan, view).values;
+  const auto found = values.empty() ? values.end() : values.find(redaction_key(change, is_drift));
+  if (found == values.end()) return change;
+  auto [before, after] = found->second;
+  // The caller may have left out some attributes of the drift.
+  if (is_drift && change.action == Action::Update) {
+    std::vector<Value> attributes(after.elements().begin(), after.elements().end());
+    for (size_t i = 0; i < attributes.size(); ++i)
+      if (change.after.element(i).equals_raw(change.before.element(i))) attributes[i] = before.element(i);
+    after = with_elements(after, std::move(attributes));
+  }
+  change.before = std::move(before);
+  change.after = std::move(after);
   return change;
 }
 
-OutputChange as_published(const Plan& plan, OutputChange change) {
-  const auto& values = plan.review.redactions.values;
+OutputChange as_published(const Plan& plan, OutputChange change, View view) {
+  const auto& values = redactions_of(plan, view).values;
   if (const auto found = values.find(redaction_key(change)); found != values.end()) {
     change.before = found->second.first.element(0);
     change.after = found->second.second.element(0);
@@ -243,9 +285,9 @@ OutputChange as_published(const Plan& plan, OutputChange change) {
   return change;
 }
 
-ActionInvocation as_published(const Plan& plan, const ActionInvocation& invocation) {
+ActionInvocation as_published(const Plan& plan, const ActionInvocation& invocation, View view) {
   ActionInvocation out = invocation;
-  const auto& values = plan.review.redactions.values;
+  const auto& values = redactions_of(plan, view).values;
   if (const auto found = values.find(redaction_key(plan, invocation)); found != values.end())
     out.config = found->second.second;
   return out;
@@ -259,6 +301,37 @@ void redact_messages(Plan& plan) {
   for (InstanceChange& change : plan.changes)
     if (const auto found = change.is_import() ? texts.find(change.import.text()) : texts.end(); found != texts.end())
       change.import = {found->second, Value()};
+}
+
+void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags) {
+  if (diags.empty() || plan.review.unmarked_secrets.empty()) return;
+  SecretFlow of_saved_plan;
+  of_saved_plan.secrets.insert(plan.review.unmarked_secrets.begin(), plan.review.unmarked_secrets.end());
+  const SecretFlow& flow = plan.declared_flow ? *plan.declared_flow : of_saved_plan;
+  const std::vector<Str> secrets(flow.secrets.begin(), flow.secrets.end());
+  const MessageRedactor redactor(flow, {});
+  Diagnostics out;
+  for (const Diagnostic& d : diags.all()) {
+    std::string text = d.message + '\n' + d.help;
+    for (const DiagnosticNote& note : d.notes) text += '\n' + note.message;
+    for (const TraceStep& step : d.trace) text += '\n' + step.message;
+    // An error may quote only the start of a value. A warning has advice, which a chance match would spoil.
+    Diagnostic shown = d.severity == Severity::Error || repeats_secret(text, secrets) ? redactor.shown(d) : d;
+    shown.address = d.address;
+    if (!repeats_secret(d.help, secrets)) shown.help = d.help;
+    out.add(std::move(shown));
+  }
+  diags = std::move(out);
+}
+
+std::string with_redacted_messages(const Plan& plan, std::string text) {
+  for (const auto& [message, shown] : plan.review.in_text.texts) {
+    const std::string quoted = visible_line(message);
+    llvm::SmallVector<llvm::StringRef> rest;
+    llvm::StringRef(text).split(rest, quoted);
+    text = llvm::join(rest, visible_line(shown));
+  }
+  return text;
 }
 
 std::string without_keys(std::string text, const std::vector<std::string>& keys) {

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 #include <llvm/ADT/StringExtras.h>
-#include <re2/re2.h>
 
 #include "ir/base/trim.h"
 #include "ir/value/json_codec.h"
@@ -60,30 +59,12 @@ bool is_free_text(std::string_view text) {
          !passes::is_identifier_text(text);
 }
 
-// An edit can delete a secret together with all evidence of it, so a word that none of `kept` has must be plain: of
-// letters alone, or an id, an address, a number or a constant such as `AES256`. Near a secret it must also be short.
-bool loses_only_plain_words(std::string_view text, const TextSet& kept, bool is_near_secret) {
-  constexpr size_t kShortestPassphrase = 12;
-  static const RE2 kPlain(R"([\pL_.*-]+|[\d.-]+|[A-Z\d_-]{1,11}|[$#!@]+[\pL_]*)");
-  llvm::SmallVector<llvm::StringRef> words;
-  llvm::SplitString(text, words, " \t\r\"',:;=/?(){}[]");
-  return std::ranges::all_of(words, [&](llvm::StringRef word) {
-    return passes::is_identifier_text(word) ||
-           (RE2::FullMatch({word.data(), word.size()}, kPlain) &&
-            (!is_near_secret || word.size() < kShortestPassphrase)) ||
-           std::ranges::any_of(kept, [&](llvm::StringRef one) { return one.contains(word); });
-  });
-}
-
-// As `run app:v1` is of `run app:v2`: what differs is too short for a secret.
-bool is_edit_of_any(std::string_view text, const TextSet& others) {
-  constexpr size_t kMostEdited = 3;
-  return text.size() >= 2 * kMostEdited && std::ranges::any_of(others, [&](std::string_view other) {
-           // `admin123` is no edit of the user name beside it.
-           if (other.size() != text.size()) return false;
-           const auto start = static_cast<size_t>(std::ranges::mismatch(text, other).in1 - text.begin());
-           return start + kMostEdited >= text.size() || other.ends_with(text.substr(start + kMostEdited));
-         });
+// What the configuration says of a value that only the apply will know.
+Value outlines_of(std::span<const Value* const> given) {
+  std::vector<Value> parts;
+  parts.reserve(given.size());
+  for (const Value* one : given) parts.push_back(one->without_deep_marks(MarkSet::Sensitive));
+  return parts.size() == 1 ? parts.front() : Value::tuple(std::move(parts));
 }
 
 Value as_recorded(const Value& shown) {
@@ -106,10 +87,9 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
 }
 
 void ValueRedactor::add_own_secret(std::string_view text) {
-  constexpr size_t kShortest = 5;
   constexpr size_t kShortestCopy = 8;
   own_.add(Value::string(text));
-  if (text.size() >= kShortest && text.size() < kShortestCopy) short_.emplace(text);
+  if (text.size() < kShortestCopy) short_.emplace(text);
 }
 
 std::pair<Value, Value> ValueRedactor::redact() {
@@ -158,7 +138,11 @@ Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
   const std::string_view name = object.key(index).view();
   place.suspicion = name == "value" ? passes::suspicion_of_element(object, index, passes::Suspicion::None)
                                     : passes::suspicion_of_attribute(change_.type, change_.label, name);
-  if (has_secrets_ && is_digest_attribute(name, object.element(index))) place.suspicion = passes::Suspicion::Token;
+  if ((has_secrets_ || !own_.empty() || !short_.empty()) && is_digest_attribute(name, object.element(index)) &&
+      !configured_.contains(scalar_text(object.element(index))))
+    place.suspicion = passes::Suspicion::Token;
+  const SchemaAttribute* schema = change_.unchanged == nullptr ? nullptr : change_.unchanged->attribute(name);
+  is_vouched_ = place.is_old && !change_.record.is_null() && schema != nullptr && !schema->computed;
   const bool is_blind_destroy = change_.record.is_null() && change_.after.is_null() && !change_.type.empty();
   place.is_doubted = is_blind_destroy ? !identifies_object(name) : change_.is_foreign && passes::names_script(name);
   const Value* planned = is_keyed(change_.after) ? change_.after.find(name) : nullptr;
@@ -181,7 +165,7 @@ bool ValueRedactor::has_secret_keys(const Value& value, const Place& place) cons
 
 Value ValueRedactor::part(const Value& value, const Place& place) {
   if (any(value.marks())) return value;
-  if (value.is_unknown() && is_recording_ && !place.given.empty()) return value.with_marks(MarkSet::Sensitive);
+  if (value.is_unknown() && is_recording_ && !place.given.empty()) return outlines_of(place.given);
   if (!value.is_compound()) return scalar(value, place);
   if (has_secret_keys(value, place)) return withhold(value, place);
   std::vector<Value> parts;
@@ -203,15 +187,19 @@ bool ValueRedactor::is_public(std::string_view text, const Place& place) const {
                              : beside_.contains(text) && !secrets_.flow.secrets.contains(text);
 }
 
-// Only a plan that is published has `declared`, and the record must not depend on that.
+// Only a plan that is published has `holds_declared`, and the record must not depend on that.
 bool ValueRedactor::holds_secret(std::string_view text) const {
-  return own_.find(text) != nullptr || (!is_recording_ && secrets_.declared.find(text) != nullptr);
+  return own_.find(text) != nullptr || (!is_recording_ && !is_vouched_ && secrets_.holds_declared(text));
 }
 
 bool ValueRedactor::is_copy(std::string_view text) const {
-  if (outlines_.contains(text) || holds_secret(text) ||
-      std::ranges::any_of(short_, [&](const std::string& one) { return text.find(one) != std::string_view::npos; }))
-    return true;
+  const auto is_part = [&](const std::string& secret) {
+    constexpr size_t kShortestPart = 5;
+    constexpr size_t kShortestWhole = 3;
+    return secret.size() >= kShortestPart ? text.find(secret) != std::string_view::npos
+                                          : secret.size() >= kShortestWhole && text == secret;
+  };
+  if (outlines_.contains(text) || holds_secret(text) || std::ranges::any_of(short_, is_part)) return true;
   const bool is_unrecorded = change_.record.is_null() && !change_.before.is_null();
   return (has_secrets_ || is_unrecorded) &&
          (secrets_.flow.secrets.contains(text) || secrets_.copies.find(text) != nullptr);
@@ -220,17 +208,10 @@ bool ValueRedactor::is_copy(std::string_view text) const {
 Value ValueRedactor::scalar(const Value& value, Place place) {
   const std::string text = scalar_text(value);
   if (trim(text).empty() || secrets_.flow.released.contains(text)) return value;
-  if (passes::is_named_secret(value, place.suspicion)) return withhold(value, place);
+  if (guesses_ && passes::is_named_secret(value, place.suspicion)) return withhold(value, place);
+  place.is_doubted &= guesses_;
+  if (std::optional<Value> script = decoded(value, place)) return *script;
   const bool is_given = is_public(text, place);
-  if (const std::string decoded = value.kind() == ValueKind::String ? decoded_text(text) : ""; !decoded.empty()) {
-    if (decoded.find('\n') != std::string::npos) {
-      const Value script = Value::string(std::string(kDecodedLine) + decoded);
-      if (is_given) add_unmarked_texts(script, place.given.empty() ? configured_ : beside_);
-      const Value shown = scalar(script, place);
-      return is_recording_ && shown.equals_raw(script) ? value : shown;
-    }
-    if (!passes::secret_parts(decoded).empty()) return withhold(value, place);
-  }
   if (place.given.empty()) place.is_old &= !is_given && !kept_.contains(text);
   if (place.is_old && !is_given && change_.is_foreign && is_free_text(text)) return withhold(value, place);
   if (const auto known = outlines_.find(text); known != outlines_.end() && !is_given)
@@ -241,8 +222,21 @@ Value ValueRedactor::scalar(const Value& value, Place place) {
     return is_given || !holds_secret(text) ? value : withhold(value, place);
   }
   if (!is_given) return place.given.empty() ? outside_secret_places(value, place) : in_secret_place(value, place);
-  const std::string by_shape = without_secret_parts(text);
+  const std::string by_shape = guesses_ ? without_secret_parts(text) : text;
   return by_shape == text ? value : withhold(value, place, by_shape);
+}
+
+// Nothing unless it is an encoded script, or encodes a secret.
+std::optional<Value> ValueRedactor::decoded(const Value& value, const Place& place) {
+  const std::string text = value.kind() == ValueKind::String ? decoded_text(value.as_string()) : "";
+  if (text.find('\n') == std::string::npos) {
+    if (text.empty() || !guesses_ || passes::secret_parts(text).empty()) return std::nullopt;
+    return withhold(value, place);
+  }
+  const Value script = Value::string(std::string(kDecodedLine) + text);
+  if (is_public(value.as_string(), place)) add_unmarked_texts(script, place.given.empty() ? configured_ : beside_);
+  const Value shown = scalar(script, place);
+  return (is_recording_ || !guesses_) && shown.equals_raw(script) ? value : shown;
 }
 
 // The longest outline that fits says what may be shown.
@@ -259,17 +253,14 @@ Value ValueRedactor::in_secret_place(const Value& value, const Place& place) {
 // A text that the configuration does not give: an old one, or one that a provider has computed.
 Value ValueRedactor::outside_secret_places(const Value& value, const Place& place) {
   const std::string text = scalar_text(value);
-  if (is_copy(text) || !passes::secret_parts(text).empty()) return withhold(value, place);
-  if (!place.is_old || value.kind() != ValueKind::String || passes::is_identifier_text(trim(text))) return value;
+  if (is_copy(text) || (guesses_ && !passes::secret_parts(text).empty())) return withhold(value, place);
+  if (!guesses_ || !place.is_old || value.kind() != ValueKind::String || passes::is_identifier_text(trim(text)))
+    return value;
+  const bool may_be_secret = place.suspicion != passes::Suspicion::Setting || change_.is_foreign;
   // Somebody may have entered it by hand since the last apply.
-  if ((place.suspicion != passes::Suspicion::Setting || change_.is_foreign) && passes::has_random_word(text))
-    return withhold(value, place);
-  if (numbers_.contains(text)) return withhold(value, place);
-  // Only the record proves that an old text was public. Without one, its spelling must.
-  const bool is_plain =
-      !change_.record.is_null() || (place.suspicion == passes::Suspicion::Setting && !change_.is_foreign) ||
-      is_edit_of_any(text, configured_) || loses_only_plain_words(text, kept_, !secrets_.flow.secrets.empty());
-  if (is_plain && !place.is_doubted) return value;
+  if ((may_be_secret && passes::has_random_word(text)) || numbers_.contains(text)) return withhold(value, place);
+  if (!place.is_doubted && !(change_.record.is_null() && may_be_secret && passes::has_chosen_password(text)))
+    return value;
   ++in_doubt_;
   return withhold(value, place);
 }
@@ -290,7 +281,7 @@ std::optional<Value> ValueRedactor::document(const std::string& text, Place plac
   if (text.find('\n') == std::string::npos ||
       (!is_public(text, place) && secrets_.flow.secrets.contains(text) && !secrets_.flow.outlines.contains(text)))
     return std::nullopt;
-  const std::vector<std::string_view> shapes = passes::secret_parts(text);
+  const std::vector<std::string_view> shapes = passes::secret_parts(guesses_ ? std::string_view(text) : "");
   std::string out;
   for (const llvm::StringRef line : llvm::split(text, "\n")) {
     // Only the lines around it show that a line belongs to a private key.

@@ -1,9 +1,11 @@
 // The two sides of one change as they may be published (docs/guide/security.md#what-is-published).
 #pragma once
 
+#include <functional>
 #include <map>
 #include <vector>
 
+#include "ir/schema/schema.h"
 #include "passes/analysis/secret_classifier.h"
 #include "runtime/plan/secret_flow.h"
 #include "runtime/redact/secret_copies.h"
@@ -14,8 +16,8 @@ namespace pravo::runtime {
 struct PlanSecrets {
   const SecretFlow& flow;
   SecretCopies copies;  // of its secrets; sought only in an object that has got one, or has no record
-  // Of the sensitive values of the plan and the state. One can come back through a file or a server, unseen.
-  SecretCopies declared{};
+  // Whether a text holds a sensitive value of the plan or the state. A server can return one in another object.
+  std::function<bool(std::string_view)> holds_declared = [](std::string_view) { return false; };
 };
 
 class ValueRedactor {
@@ -29,6 +31,8 @@ class ValueRedactor {
     std::string_view label{};
     bool is_drift = false;    // both sides are old
     bool is_foreign = false;  // `before` may be an object of another state, so only single words of it are shown
+    // Set if `before` is as it was recorded. The record then vouches for all that the provider does not compute.
+    const SchemaBlock* unchanged = nullptr;
   };
 
   ValueRedactor(const PlanSecrets& secrets, Change change);
@@ -60,6 +64,7 @@ class ValueRedactor {
   Value attribute(const Value& object, size_t index, Place place);
   Value part(const Value& value, const Place& place);
   Value scalar(const Value& value, Place place);
+  std::optional<Value> decoded(const Value& value, const Place& place);
   Value in_secret_place(const Value& value, const Place& place);
   Value outside_secret_places(const Value& value, const Place& place);
   std::optional<Value> document(const std::string& text, Place place);
@@ -73,12 +78,14 @@ class ValueRedactor {
   const PlanSecrets& secrets_;
   Change change_;
   bool has_secrets_;
+  const bool guesses_ = secrets_.flow.has_guesses;
   bool is_recording_ = false;
-  TextSet configured_;  // the texts that the configuration gives without a mark
-  TextSet beside_;      // those of the current attribute, and those of its record
-  TextSet kept_;        // the texts of the new side
-  SecretCopies own_;    // the secrets that this object has got
-  TextSet short_;       // those that are too short for SecretCopies
+  bool is_vouched_ = false;  // for the current attribute
+  TextSet configured_;       // the texts that the configuration gives without a mark
+  TextSet beside_;           // those of the current attribute, and those of its record
+  TextSet kept_;             // the texts of the new side
+  SecretCopies own_;         // the secrets that this object has got
+  TextSet short_;            // those that are too short for SecretCopies
   TextSet old_secrets_;
   std::map<std::string, std::string, std::less<>> outlines_;  // of the texts that were withheld in a secret place
   std::map<std::string, size_t> numbers_;

@@ -152,6 +152,8 @@ std::map<InstanceAddress, Value> recorded_remote_outputs(const runtime::State& s
 }
 
 std::shared_ptr<const OtherState> OtherStates::look_up(const Value& arguments, bool may_fetch) {
+  // `#RemoteOutputs` may name a directory instead.
+  if (!may_fetch && arguments.find("backend")->is_null()) return nullptr;
   const Value& workspace = *arguments.find("workspace");
   const Location location{setting_text(arguments, "backend"), *arguments.find("config"),
                           std::string(workspace.is_null() ? kDefaultWorkspace : workspace.as_string())};

@@ -45,6 +45,7 @@ ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, D
       state_(result.state, writer, diags) {
   // A secret that the apply replaces may still be valid, and commands may come upon it.
   for (const InstanceChange& change : plan.changes) reporter_.secrets().add(change.before);
+  for (const std::string& text : plan.review.unmarked_secrets) reporter_.add_unmarked(Value::string(text));
 }
 
 void ApplyWalk::apply() {

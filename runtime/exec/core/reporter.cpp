@@ -9,6 +9,7 @@
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/plan/object_parts.h"
+#include "runtime/plan/secret_flow.h"
 #include "runtime/redact/public_words.h"
 #include "runtime/state/object_id.h"
 
@@ -50,6 +51,12 @@ void Reporter::add_provider_secrets(const std::string& provider, const SchemaBlo
   std::vector<Str>& known = credentials_[provider];
   for (Str& secret : ephemeral_credentials(schema, config))
     if (std::ranges::find(known, secret) == known.end()) known.push_back(std::move(secret));
+}
+
+void Reporter::add_unmarked(const Value& secret) {
+  const Value marked = secret.with_marks(MarkSet::Sensitive);
+  secrets_.add(marked);
+  for (Str& text : secret_texts({&marked, 1})) unmarked_.push_back(std::move(text));
 }
 
 bool Reporter::report(const provider::Messages& messages, const ModuleBody& body, InstId config, SourceRange fallback,
@@ -94,13 +101,16 @@ std::vector<Str> Reporter::readable_in_call(const Value& config, std::span<const
   std::vector<Str> texts = provider_texts_;
   add_readable_texts(config, texts);
   // Where the password equals the user name, a message may quote the text as either.
-  std::erase_if(texts, [&](const Str& text) { return std::ranges::find(hidden, text) != hidden.end(); });
+  std::erase_if(texts, [&](const Str& text) {
+    return std::ranges::find(hidden, text) != hidden.end() || repeats_secret(text, unmarked_);
+  });
   return texts;
 }
 
 void Reporter::add_provisioner(const InstanceAddress& address, const Value& config) {
   std::vector<Str> texts;
   add_readable_texts(config, texts);
+  std::erase_if(texts, [&](const Str& text) { return repeats_secret(text, unmarked_); });
   llvm::SmallVector<llvm::StringRef> words;
   for (const Str& text : texts) llvm::SplitString(text.view(), words, " \t\r\n\"';");
   std::vector<Str>& readable = provisioner_texts_[address.to_string()] = texts;
@@ -114,6 +124,8 @@ void Reporter::redact_output(const InstanceAddress& address, std::string& line) 
 void Reporter::hide_all_secrets(std::string& text) {
   if (!std::exchange(knows_state_secrets_, true)) {
     for (const Value& secret : prior_.secrets()) secrets_.add(secret);
+    if (context_.likely_secrets)
+      for (const Value& secret : context_.likely_secrets()) secrets_.add(secret);
     for (const char* entry : context_.environment.entries())
       if (const std::string_view name = variable_name(entry);
           name != "PWD" && name != "OLDPWD" && names_credential(name))
@@ -136,12 +148,14 @@ std::string Reporter::recorded_id(const InstanceObject& object, const SchemaBloc
 
 void Reporter::started(const InstanceAddress& address, std::string_view deposed, Observer::Operation operation,
                        std::string_view id) const {
+  if (repeats_secret(id, unmarked_)) id = {};
   if (context_.observer != nullptr) context_.observer->started({address, deposed, operation, id, {}});
 }
 
 void Reporter::ended(const InstanceAddress& address, std::string_view deposed, Observer::Operation operation,
                      std::string_view id, std::chrono::steady_clock::time_point since, bool good) const {
   if (context_.observer == nullptr) return;
+  if (repeats_secret(id, unmarked_)) id = {};
   Observer::Event event{address, deposed, operation, id, std::chrono::steady_clock::now() - since};
   if (good)
     context_.observer->completed(event);

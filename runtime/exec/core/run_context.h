@@ -86,6 +86,7 @@ struct RunContext {
   TestDoubles* doubles = nullptr;                // the mocks and overrides of a test run; null outside tests
   const TestHooks* test = nullptr;               // null outside tests
   std::shared_ptr<const passes::SecretSources> secret_sources;  // for PlanOptions::traces_secrets; may be null
+  std::function<std::vector<Value>()> likely_secrets;           // among the inputs, for the log; may be empty
   std::function<std::string(SourceRange)> locate;               // "main.tf:3"; may be empty
   // The address that a module's `required_providers` gives a name, or "". Without it, templates cannot call providers.
   std::function<std::string(const ModuleBody&, std::string_view local_name)> required_provider;

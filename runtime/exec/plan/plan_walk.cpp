@@ -15,6 +15,7 @@
 #include "runtime/exec/plan/read_planner.h"
 #include "runtime/exec/plan/resource_planner.h"
 #include "runtime/exec/plan/secrets/secret_trace.h"
+#include "runtime/exec/plan/secrets/trace_needs.h"
 #include "runtime/exec/plan/stale/stale_write_only.h"
 #include "runtime/exec/plan/target_checks.h"
 #include "runtime/exec/providers/destroy_providers.h"
@@ -37,7 +38,8 @@ class PlanWalk : public Walk {
     if (PathChanges* paths = moves_.paths()) paths->settle_paths(moves_.record());
     std::visit([this](const auto& kind) { plan(kind); }, options_.kind);
     if ((options_.traces_secrets || (options_.records_secrets && has_secret_source(parts_))) && !is_void_)
-      builder_.set_secret_flow(trace_secrets(parts_));
+      builder_.set_secret_flow(trace_secrets(parts_, /*with_guesses=*/true));
+    if (!is_void_ && may_lose_marks(parts_)) builder_.set_declared_flow(trace_secrets(parts_, /*with_guesses=*/false));
     return !is_interrupted();
   }
   FoundObstacles take_obstacles() { return std::move(found_obstacles_); }

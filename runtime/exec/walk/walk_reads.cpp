@@ -5,6 +5,7 @@
 #include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/plan/object_parts.h"
+#include "runtime/plan/secret_flow.h"
 
 namespace pravo::runtime {
 
@@ -21,6 +22,13 @@ void Walk::call_read(provider::Provider& provider, const DataInput& input, size_
   if (const auto* reader = dynamic_cast<const builtin::StateReadingProvider*>(&provider)) {
     // A change that the read waited for may have written that state.
     if (std::exchange(changes_at_last_read_, changes) != changes) reader->states().expire();
+    // Progress and the log come before a plan traces these secrets.
+    finish = [this, reader, config = input.config, then = std::move(finish)] {
+      if (const auto state = reader->states().find(config))
+        for (const auto& [name, output] : state->outputs)
+          if (output.sensitive || hides_declared(output.hidden)) reporter_.add_unmarked(output.value);
+      then();
+    };
     if (builtin::is_remote_location(input.config)) return scheduler_.offload(std::move(work), std::move(finish));
   }
   call_reading(provider, "data." + std::string(input.type), std::move(work), std::move(finish));

@@ -50,6 +50,12 @@ class Plugin(ProjectCase):
             self.assertIsInstance(entry["@message"], str)
         return entries
 
+    def test_the_log_hides_an_undeclared_secret(self):
+        for name, is_shown in (("greeting", True), ("api_token", False)):
+            for text in (f'variable "{name}" {{ default = "cut short" }}', f'locals {{ {name} = "cut short" }}'):
+                self.write("more.tf", text)
+                self.assertEqual("cut short" in self.pravoc("plan", *VALUES, TF_LOG="trace").stderr, is_shown, text)
+
     def test_json_log(self):
         entries = self.entries(self.pravoc("apply", "-auto-approve", *VALUES, TF_LOG="json").stderr)
         self.assertRegex(entries[0]["@message"], r"^pravoc \S+, command `apply`$")

@@ -70,6 +70,26 @@ class Records(Reviewed):
         self.write("")
         self.assertIn("as (withheld 1)", self.comment())
 
+    def test_a_declared_secret_hides_no_equal_argument_elsewhere(self):
+        text = data("a", 'input = sensitive("production")') + data("b", 'triggers_replace = "%s"')
+        self.write(text % "in production")
+        self.apply()
+        self.write(text % "retired")
+        self.assertIn('"in production" -> "retired"', self.comment())
+
+    def test_a_template_that_only_the_apply_completes(self):
+        self.write({"t.tpl": "former line\nenter ${p}\nat ${id}\n", "main.tf": PASSWORD + data("first") + data(
+            "a", 'input = base64encode(templatefile("t.tpl", { p = var.db_password, id = terraform_data.first.id }))')})
+        self.apply()
+        self.write("")
+        self.assertRegex(self.comment(), r"former line\s+-? *enter \(withheld 1\)")
+
+    def test_a_root_with_only_outputs(self):
+        self.write(PASSWORD + block('output "o"', "value = var.db_password") + block('output "p"', 'value = "Blue42"'))
+        self.apply()
+        self.write("")
+        self.assertIn("Blue42", self.comment())
+
     def test_a_guess_hides_no_equal_text_elsewhere(self):
         text = data("a", 'input = file("read-secrets.json")') + data(
             "b", 'input = jsonencode({ Version = "2012-10-17", Action = "%s" })')
@@ -106,9 +126,9 @@ class WithoutRecord(Reviewed):
 
     def test_a_password_that_is_deleted_with_its_variable(self):
         self.environment["TF_VAR_db_password"] = "marmot&7"
-        self.apply_as_terraform(PASSWORD + data("a", 'input = [var.db_password, "former"]'))
+        self.apply_as_terraform(PASSWORD + data("a", 'input = [var.db_password, "former2"]'))
         self.write(data("a", 'input = ["latter"]'))
-        self.assertIn("former", self.comment())
+        self.assertIn("former2", self.comment())
 
     def test_an_output_that_a_targeted_apply_has_skipped(self):
         text = PASSWORD + data("a", "input = %d") + block('output "%s"', "value = var.db_password")
@@ -152,6 +172,22 @@ class Sources(Reviewed):
                    'secret_names = ["x"]\npublic_names = ["REVISION", "page_token", "secrets.auto.tfvars"]')
         self.assertRegex(self.comment(), "(?s)first-page.*release-candidate.*platinum")
 
+    def test_only_the_guesses_that_reach_a_change_are_named(self):
+        self.write(PASSWORD + 'variable "api_token" { default = "marmot" }\n' + data("a", "input = var.api_token"))
+        self.apply()
+        self.write("b.tf", data("b", "input = var.db_password"))
+        self.assertIn("Taken for secrets: `db_password`.", self.comment())
+
+    def test_a_number_of_tokens_and_the_columns_of_a_table(self):
+        self.write({"users.csv": f"name,password\nalice,{SECRET}\n", "main.tf": data(
+            "a", 'input = [{ name = "MAX_TOKENS", value = "4096" }, csvdecode(file("users.csv")), file("users.csv")]')})
+        self.assertRegex(self.comment(), "(?s)4096.*alice")
+
+    def test_a_secret_key_in_a_summary(self):
+        self.write(PASSWORD + data("a", "for_each = toset([var.db_password])"))
+        self.comment()
+        self.assertIn('terraform_data.a["..."]', self.out("show", "-summary", "saved"))
+
     def test_no_setting_shows_a_declared_secret(self):
         self.write({"pravoc.hcl": 'public_names = ["db_password", "output"]\n',
                     "main.tf": 'variable "db_password" { sensitive = true }\n' + data("a", "input = var.db_password")})
@@ -164,6 +200,7 @@ class Sources(Reviewed):
             f'_page_token: "first-page"\n_x: "{SECRET}"\n'
             'a: $tf.#Resource.terraform_data & {input: ["at \\(_page_token)", "as \\(_x)"]}\n')})
         self.assertNotIn("first-page", self.comment())
+        self.assertIn("Taken for secrets: `_page_token`", self.comment())
         self.write("pravoc.hcl", 'secret_names = ["_x"]\npublic_names = ["_page_token"]\n')
         self.assertIn("at first-page", self.comment())
 

@@ -94,9 +94,18 @@ class Published(ProjectCase):
         self.assertNotIn("admin123", self.comment())
 
     def test_no_digest_lets_a_reader_try_passwords(self):
-        self.write(PASSWORD + block('resource "local_file" "a"', 'filename = "a"', 'content = "p ${var.db_password}"'))
+        for variable in (PASSWORD, 'variable "db_password" { sensitive = true }\n'):
+            self.write(variable + block('resource "local_file" "a"', 'filename = "a"',
+                                        'content = "p ${var.db_password}"'))
+            self.apply()
+            self.assertNotRegex(self.comment("-replace=local_file.a"), "[0-9a-f]{32}")
+
+    def test_a_destroy_lists_no_empty_string(self):
+        self.write(data("a", 'input = ""'))
         self.apply()
-        self.assertNotRegex(self.comment("-replace=local_file.a"), "[0-9a-f]{32}")
+        self.write(data("a"))
+        self.assertIn('"" -> null', self.comment())
+        self.assertNotIn('""', self.comment("-destroy"))
 
     def test_nonsensitive_corrects_a_guess(self):
         text = 'variable "page_token" { default = "first-page" }\n' + data("a", "input = { token = %s }")

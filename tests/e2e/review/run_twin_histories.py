@@ -6,6 +6,7 @@
 Secrets and public values are spelt alike, and a source is deleted together with its last reader.
 """
 import functools
+import json
 import random
 import re
 import string
@@ -13,24 +14,32 @@ import tempfile
 import unittest
 
 from harness import Project
+from lsp_client import Client
 from project_case import block
 from sampling import sample_size
 
-VOLATILE = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\d{4}-\d\d-\d\dT[\d:]+Z|sha256-[\w+/=]+")
+VOLATILE = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\d{4}-\d\d-\d\dT[\d:]+Z|sha256-[\w+/=]+|"
+                      r"\[txn \w+|after \w+|in [\d.]+ m?s")
+REVIEWS = ("show -markdown saved", "show -html saved", "plan -markdown ./...")
+OUTLINES = ("show -summary saved", "plan ./...", "plan -json ./...", "check -all", "check -all -format sarif")
 
 
 class Terraform:
+    main, texts = "main.tf", ()
     sources = ("var.db_password", "var.mail", "local.api_token", 'trimspace(file("token.txt"))')
     transforms = ("%s", "%s", "upper(%s)", "base64encode(%s)", "[for x in [%s] : x][0]")
     shapes = ('"run PUBLIC with ${SECRET}"', 'jsonencode([{ a = "PUBLIC", b = SECRET }])', '["PUBLIC", SECRET]',
               'base64gzip("set -e\\nstart PUBLIC\\nenter ${SECRET}\\n")', '{ a = "PUBLIC", endpoint = SECRET }',
-              'yamlencode({ a = "PUBLIC", b = SECRET })', 'toset(["PUBLIC", SECRET])')
+              'yamlencode({ a = "PUBLIC", b = SECRET })', 'toset(["PUBLIC", SECRET])',
+              '"run PUBLIC with ${SECRET} at ${terraform_data.first.id}"',
+              'jsonencode({ a = "PUBLIC", b = SECRET, c = terraform_data.first.id })')
 
     @staticmethod
     def files(values, secrets):
         text = "".join(block(f'output "{name}"', f"value = {value}") if name.startswith("o") else
                        block(f'resource "terraform_data" "{name}"', f"input = {value}")
                        for name, value in values.items())
+        text += block('resource "terraform_data" "first"')
         used = [source in text for source in Terraform.sources]
         head = ('variable "db_password" {}\n', 'variable "mail" {}\n', f'locals {{ api_token = "{secrets[2]}" }}\n')
         return {"main.tf": text + "".join(line for line, is_used in zip(head, used) if is_used),
@@ -38,7 +47,29 @@ class Terraform:
                 "secrets.auto.tfvars": f'mail = "{secrets[1]}"\n' * used[1]}
 
 
+class Declared(Terraform):
+    """Secrets that lose their marks in another state or in a provider. The text of a run hides these too."""
+    sources = ("local.up.one", "local.up.many.a", "data.null_data_source.echo.outputs.a")
+    texts = ("plan", "show saved")
+
+    @staticmethod
+    def files(values, secrets):
+        text = Terraform.files(values, ["unused"] * 4)["main.tf"]
+        has_echo = "echo" in text
+        if has_echo:
+            text += 'variable "v" { sensitive = true }\n' + block(
+                'data "null_data_source" "echo"', "inputs = { a = var.v }")
+        if "local.up" in text:
+            text += "locals { up = data.terraform_remote_state.up.outputs }\n" + block(
+                'data "terraform_remote_state" "up"', 'backend = "local"', 'config = { path = "up.json" }')
+        outputs = {"one": {"value": secrets[0], "type": "string", "sensitive": True},
+                   "many": {"value": {"a": secrets[1]}, "type": ["map", "string"], "sensitive": True}}
+        return {"main.tf": text, "terraform.tfvars": f'v = "{secrets[2]}"\n' * has_echo,
+                "up.json": json.dumps({"version": 4, "serial": 1, "lineage": "up", "outputs": outputs})}
+
+
 class Specification:
+    main, texts = "main.cue", ()
     sources = ("_db_password", "_secrets.mail", "_mail")
     transforms = ("%s", "%s", "strings.TrimSpace(%s)", "[for x in [%s] {x}][0]")
     shapes = ('"run PUBLIC with \\(SECRET)"', 'json.Marshal([{a: "PUBLIC", b: SECRET}])', '["PUBLIC", SECRET]',
@@ -58,19 +89,29 @@ class Specification:
             f"$tf: terraform.#Provider\nfirst: $tf.#Resource.terraform_data\n{text}{lines[0]}{lines[1]}")}
 
 
-def word(rng):
-    return "".join(rng.choices(string.ascii_lowercase, k=9)) + rng.choice(["", "7", "_24"])
+def word(rng, letters=None):
+    """The secrets of twins have one length and shape, which the columns and the findings of `check` depend on."""
+    return "".join((letters or rng).choices(string.ascii_lowercase, k=9)) + rng.choice(["", "7", "_24"])
+
+
+def in_editor(project, name):
+    """The findings, and a hover on each word."""
+    with Client(project.path) as editor:
+        editor.open(name)
+        findings = [one["message"] for found in editor.settle().values() for one in found]
+        hovers = [editor.ask("hover", name, one.start()) for one in re.finditer(r"\w+", editor.text(name))]
+    return "\n".join(findings + [one["contents"]["value"] for one in hovers if one])
 
 
 def history(language, seed, twin):
     """The published texts, and the public words that they lack."""
     rng, hidden = random.Random(seed), random.Random(f"{seed} {twin}")
-    secrets, blocks, texts, missing = [word(hidden) for _ in language.sources], {}, [], []
+    secrets, blocks, texts, missing = [word(rng, hidden) for _ in language.sources], {}, [], []
     with tempfile.TemporaryDirectory() as directory:
         project = Project(directory + "/root")
         for step in range(4):
             before = {public for _, _, public in blocks.values()}
-            secrets = [word(hidden) if rng.random() < 0.3 else secret for secret in secrets]
+            secrets = [word(rng, hidden) if rng.random() < 0.3 else secret for secret in secrets]
             blocks = {name: (shape, '"none"' if rng.random() < 0.2 else secret, rng.choice([public, word(rng)]))
                       for name, (shape, secret, public) in blocks.items() if rng.random() < 0.7}
             for index in range(2):
@@ -79,14 +120,20 @@ def history(language, seed, twin):
             project.write(language.files({name: shape.replace("PUBLIC", public).replace("SECRET", secret)
                                           for name, (shape, secret, public) in blocks.items()}, secrets))
             project.run("plan", "-out=saved")
-            changed = before ^ {public for _, _, public in blocks.values()}
-            for view in ("show -markdown saved", "show -html saved", "plan -markdown ./...", "show -summary saved",
-                         "plan ./...", "plan -json ./..."):
-                text = project.says(view)
+            # A new value may be unknown.
+            planned = project.run("show", "-json", "saved").stdout
+            known = str([json.loads(planned).get(part) for part in ("resource_changes", "output_changes")])
+            changed = {one for one in before ^ {public for _, _, public in blocks.values()}
+                       if one in before or one in known}
+            views = {view: project.says(view) for view in REVIEWS + OUTLINES + language.texts}
+            views["editor"] = in_editor(project, language.main)
+            for view in REVIEWS + language.texts:
+                # Only a review decodes a script without a secret.
+                missing += [(seed, step, view, one) for one in changed
+                            if one not in views[view] and (view in REVIEWS or one in known)]
+            applied = project.says("apply -parallelism=1 " + rng.choice(["saved", "-auto-approve"]))
+            for text in [*views.values(), applied if language.texts else ""]:
                 texts += VOLATILE.sub("", text.replace(directory, "")).splitlines()
-                if "-markdown" in view or "-html" in view:
-                    missing += [(seed, step, view, public) for public in changed if public not in text]
-            project.run("apply", rng.choice(["saved", "-auto-approve"]))
     return texts, missing
 
 
@@ -107,6 +154,10 @@ class Twins:
 
 class InTerraform(Twins, unittest.TestCase):
     language = Terraform
+
+
+class FromDeclaredSources(Twins, unittest.TestCase):
+    language = Declared
 
 
 class InCue(Twins, unittest.TestCase):

@@ -12,7 +12,6 @@
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
 #include "ir/program/target.h"
-#include "ir/value/with_elements.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/plan/rules.h"
 #include "runtime/show/audit.h"
@@ -293,15 +292,10 @@ std::vector<ReviewChange> review_drift(const runtime::Plan& plan, const std::vec
     ReviewChange& row = review.changes.emplace_back(ReviewChange{std::move(listed.row), {}});
     if (row.is_gone) continue;
     const runtime::InstanceChange& change = *std::get<const runtime::InstanceChange*>(listed.source);
-    runtime::InstanceChange shown = as_published(plan, change, true);
-    std::vector<Value> attributes(shown.after.elements().begin(), shown.after.elements().end());
-    for (size_t i = 0; i < attributes.size(); ++i)
-      if (change.after.element(i).equals_raw(change.before.element(i)))
-        attributes[i] = shown.before.element(i);
-      else
+    for (size_t i = 0; i < change.after.length(); ++i)
+      if (!change.after.element(i).equals_raw(change.before.element(i)))
         row.drifted.emplace_back(change.after.key(i).view());
-    shown.after = with_elements(shown.after, std::move(attributes));
-    row.diff = uncolored_lines(runtime::change_diff(shown, diff_options(plan, schemas)));
+    row.diff = uncolored_lines(runtime::change_diff(as_published(plan, change, true), diff_options(plan, schemas)));
   }
   redact_instance_keys(review, plan.review.redactions.keys);
   return std::move(review.changes);

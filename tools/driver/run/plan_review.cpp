@@ -28,7 +28,28 @@ runtime::SecretFlow secrets_of_inputs(const Compilation& compilation) {
     if (const auto input = compilation.inputs.find(variable.name);
         input != compilation.inputs.end() && !any(input->second.value.deep_marks()))
       marker(root, variable.inst, {}, input->second.value);
+  for (const auto& body : compilation.program->bodies)
+    body->insts.each([&](InstId id, const Inst& inst) {
+      if (inst.kind == OpKind::Local && body->inst(body->operand(id, 0)).kind == OpKind::Const)
+        marker(*body, id, {}, body->constant(body->operand(id, 0)));
+    });
+  for (const auto& [text, outline] : sources.constants)
+    if (outline == runtime::kWithheldText) flow.secrets.insert(text);
   return flow;
+}
+
+bool gains_secret(const runtime::Plan& plan) {
+  const auto gains = [](const std::string& before, const std::string& after) {
+    return (before == runtime::kNothingHidden && after != before) ||
+           (runtime::hides_declared(after) && !runtime::hides_declared(before));
+  };
+  for (const runtime::InstanceChange& change : plan.changes)
+    if (const runtime::InstanceObject* prior = runtime::prior_object(plan, change);
+        prior != nullptr && gains(prior->hidden, plan.review.hidden_of_object(change.address.to_string())))
+      return true;
+  return std::ranges::any_of(plan.prior.outputs, [&](const auto& output) {
+    return gains(output.second.hidden, plan.review.hidden_of_output(output.first));
+  });
 }
 
 }  // namespace
@@ -38,6 +59,14 @@ std::string name_of_root(const Environment& environment) {
   const std::string top = work_tree_top(root);
   const std::string below = root.lexically_relative(top.empty() ? original_directory(environment) : top);
   return below == "." || below.starts_with("..") ? root.filename().string() : "./" + below;
+}
+
+std::vector<Value> likely_secrets(const Compilation& compilation) {
+  const runtime::SecretFlow flow = secrets_of_inputs(compilation);
+  std::vector<Value> out;
+  out.reserve(flow.secrets.size());
+  for (const std::string& text : flow.secrets) out.push_back(Value::string(text).with_marks(MarkSet::Sensitive));
+  return out;
 }
 
 Diagnostics published_diagnostics(const Compilation& compilation, const Diagnostics& diags, const runtime::Plan* plan) {
@@ -70,20 +99,15 @@ void add_findings(const Compilation& compilation, const Diagnostics& published,
 }
 
 void add_redactions(runtime::Plan& plan, const runtime::PlanOptions& options, provider::Registry& providers) {
-  if (!options.traces_secrets && !options.records_secrets) return;
+  runtime::redact_text(plan);
+  if (!options.traces_secrets && !options.records_secrets) return plan.review.hidden.reset();
   if (!plan.secret_flow) plan.secret_flow = std::make_shared<runtime::SecretFlow>();
   if (options.traces_secrets)
     runtime::find_redactions(plan, *plan.secret_flow, providers);
   else
     runtime::record_hidden_parts(plan, *plan.secret_flow);
   // An apply without changes writes no state, unless that calls a secret public.
-  const auto gains_secret = [&](const runtime::InstanceChange& change) {
-    const runtime::InstanceObject* prior = runtime::prior_object(plan, change);
-    return prior != nullptr && prior->hidden == runtime::kNothingHidden &&
-           plan.review.hidden_of_object(change.address.to_string()) != prior->hidden;
-  };
-  if (!plan.applyable() && (plan.secret_flow->secrets.empty() || std::ranges::none_of(plan.changes, gains_secret)))
-    plan.review.hidden.reset();
+  if (!plan.applyable() && (plan.secret_flow->secrets.empty() || !gains_secret(plan))) plan.review.hidden.reset();
 }
 
 }  // namespace pravo::driver

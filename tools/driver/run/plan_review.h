@@ -10,6 +10,9 @@ namespace pravo::driver {
 // As in ReviewRecord.
 std::string name_of_root(const Environment& environment);
 
+// Those among the inputs and the literals, with marks.
+std::vector<Value> likely_secrets(const Compilation& compilation);
+
 // The diagnostics of a run as they may be published. `plan` is null if the run has failed without one.
 Diagnostics published_diagnostics(const Compilation& compilation, const Diagnostics& diags, const runtime::Plan* plan);
 // Adds those of them that reviewers have to see.

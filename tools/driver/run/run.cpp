@@ -15,6 +15,7 @@
 #include "runtime/plan/no_op_invalidation.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/plugins.h"
+#include "runtime/show/publication.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/log.h"
 #include "runtime/support/visible.h"
@@ -321,6 +322,7 @@ bool Run::open_state() {
       age && age->count() > 0 && !settings_.eager_ephemeral)
     context.ephemeral_max_age = age;
   context.log = log_.get();
+  context.likely_secrets = [this] { return likely_secrets(*compilation_); };
   host_.signals.connect(context);
   if (purpose_.shows_progress) context.observer = &host_.listener;
   context.compiler = &templates_;
@@ -410,6 +412,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     result.plan->environment = environment_;
     result.plan->review.root = name_of_root(host_.environment);
     add_redactions(*result.plan, options, *providers_);
+    runtime::hide_unmarked_secrets(*result.plan, diags);
     result.plan->backend_digest = backend_digest();
     result.plan->local_state = local_state_of(place_, workspace_);
     result.plan->backend_is_complete = place_ && place_->is_complete;
@@ -536,6 +539,7 @@ runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
       open_no_op_cache(context_->environment, plan.prior, std::chrono::milliseconds::max(), /*create=*/false);
   if (cache) report_cache_error(host_, cache->suspend());
   runtime::ApplyResult result = runtime::apply_plan(*context_, *providers_, plan, *writer, diags);
+  runtime::hide_unmarked_secrets(plan, diags);
   if (cache && result.ok && !is_recovered_) {
     runtime::invalidate_after_apply(*cache, plan, result.state);
     report_cache_error(host_, cache->save(result.state.serial));

@@ -73,6 +73,7 @@ class ConstantSearch final : public CueEvaluation {
     for (const std::string& text : plain_) add_words(text, public_words_);
     for (const std::string& text : withheld_) out.constants.emplace(text, runtime::kWithheldText);
     add_outlines(out);
+    out.constant_names = std::move(names_);
   }
 
   cue::Evaluator& evaluator() override { return evaluator_; }
@@ -89,13 +90,24 @@ class ConstantSearch final : public CueEvaluation {
       if (is_cue_compound(cue_view(context(), *field)) || cue_has_secret_labels(*this, *field)) continue;
       const Value value = cue_scalar_value(context(), *field);
       if (value.is_known()) {
-        (secrets.is_withheld(*field) ? withheld_ : plain_).insert(runtime::scalar_text(value));
+        const std::string text = runtime::scalar_text(value);
+        (secrets.is_withheld(*field) ? withheld_ : plain_).insert(text);
+        if (origins_.contains(text)) add_name(*field, secrets);
       } else if (!origins_.empty() && secrets.is_withheld(*field)) {
         const cue::Operand pending = cue::term_of(context(), *field, *field);
         context().reads = nullptr;
         if (pending.fault == nullptr) add_operands(*pending.term);
       }
     }
+  }
+
+  void add_name(cue::Vertex& field, CueSecrets& secrets) {
+    if (!any_conjunct(field, [](const cue::Conjunct& one) { return one.expression->kind == cue::NodeKind::Literal; }))
+      return;
+    cue::Vertex* named = &field;
+    while (named != nullptr && named->label.valid() && (named->label.is_index() || secrets.has_secret_label(*named)))
+      named = named->parent;
+    if (named != nullptr && named->label.valid()) names_.emplace(context().syntax.name(named->label));
   }
 
   // Of a value that a run completes, as in "\(strings.ToUpper(_password))@\(db.host)".
@@ -156,6 +168,7 @@ class ConstantSearch final : public CueEvaluation {
   TextSet withheld_;  // computed from one
   TextSet operands_;  // possibly computed from one
   TextSet plain_;
+  TextSet names_;
   TextSet public_words_;
   std::set<const cue::Term*> seen_;
 };

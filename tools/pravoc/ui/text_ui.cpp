@@ -4,6 +4,7 @@
 
 #include "ir/base/duration.h"
 #include "ir/base/environment.h"
+#include "runtime/show/publication.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 #include "tools/pravoc/terminal/program_name.h"
@@ -138,8 +139,11 @@ void TextUi::planning(const runtime::State& prior) {
   size_t objects = 0;
   prior.for_each([&](const runtime::StateResource& resource) {
     if (resource.address.mode != ResourceMode::Managed) return;
-    for (const runtime::StateInstance& instance : resource.instances)
+    for (const runtime::StateInstance& instance : resource.instances) {
       objects += (instance.current ? 1 : 0) + instance.deposed.size();
+      if (instance.current && runtime::hides_declared(instance.current->hidden))
+        secret_ids_.insert({resource.address, instance.key});
+    }
   });
   begin("Planning", objects);
 }
@@ -150,8 +154,19 @@ void TextUi::approved(const runtime::Plan& plan) {
     if (change.action != runtime::Action::NoOp && change.action != runtime::Action::Forget)
       operations +=
           runtime::is_replace(change.action) && runtime::is_destroy(change.action) && !change.keeps_deposed ? 2 : 1;
+  for (const runtime::InstanceChange& change : plan.changes) {
+    if (plan.review.in_text.values.empty() && plan.review.unmarked_secrets.empty()) break;
+    if (as_published(plan, change, false, runtime::View::Text).before.bits() != change.before.bits() ||
+        runtime::hides_declared(plan.review.hidden_of_object(change.address.to_string())))
+      secret_ids_.insert(change.address);
+  }
   begin("Applying", operations);
   is_applying_ = true;
+}
+
+std::string TextUi::id_suffix(const Event& event) const {
+  if (event.id.empty() || (secret_ids_.contains(event.address) && !session_.display.show_sensitive)) return {};
+  return fmt::format(" [id={}]", runtime::visible_line(event.id));
 }
 
 void TextUi::started(const Event& event) {
@@ -160,7 +175,7 @@ void TextUi::started(const Event& event) {
   if (event.operation == Operation::Refresh && live_.possible()) return redraw(false);
   std::string line = session_.out().paint(Style::Bold, object_label(event.address, event.deposed));
   line.append(": ").append(words(event.operation).doing);
-  if (!event.id.empty()) line += fmt::format(" [id={}]", runtime::visible_line(event.id));
+  line += id_suffix(event);
   line += '\n';
   if (event.operation != Operation::Refresh) return say(line);
   // Looking changes nothing, so nothing is lost if a kill takes the last of these lines with it.
@@ -178,9 +193,7 @@ void TextUi::completed(const Event& event) {
   // That an object is still there is no news.
   if (event.operation == Operation::Refresh || event.operation == Operation::Import) return redraw(false);
   std::string label = object_label(event.address, event.deposed);
-  std::string id = event.id.empty() || event.operation == Operation::Delete
-                       ? ""
-                       : fmt::format(" [id={}]", runtime::visible_line(event.id));
+  std::string id = event.operation == Operation::Delete ? "" : id_suffix(event);
   say(fmt::format("{}: {} after {}{}\n", session_.out().paint(Style::Bold, label), words(event.operation).done,
                   format_seconds(event.elapsed), id));
 }
@@ -357,7 +370,11 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
       is_applying_ && (!result.ok || result.interrupted) && failed_ + skipped > 0)
     out.write(fmt::format("Operations: {} failed, {} not started.\n", failed_, skipped));
   if (!result.ok || destroy) return;
-  std::string outputs = runtime::render_outputs(result.state, session_.display.show_sensitive);
+  runtime::State shown;
+  shown.addresses = result.state.addresses;
+  shown.outputs = result.state.outputs;
+  for (auto& [name, output] : shown.outputs) output.sensitive |= runtime::hides_declared(output.hidden);
+  std::string outputs = runtime::render_outputs(shown, session_.display.show_sensitive);
   if (!outputs.empty()) out.write("\nOutputs:\n\n" + outputs);
 }
 

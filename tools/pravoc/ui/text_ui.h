@@ -4,6 +4,7 @@
 // them. Elsewhere there are lines alone, and one every ten seconds for each operation that takes long.
 #pragma once
 
+#include <set>
 #include <string_view>
 
 #include "tools/pravoc/process/interrupts.h"
@@ -52,6 +53,7 @@ class TextUi : public RunUi {
   // One line, or several; above the live ones.
   void say(std::string_view text);
   void write_refreshed();
+  std::string id_suffix(const Event& event) const;
   void redraw(bool now);
   void begin(std::string_view what, size_t total);
   // The live lines go, so that others can write.
@@ -68,7 +70,8 @@ class TextUi : public RunUi {
   size_t preflight_requests_ = 0;  // above 0, they are all that runs
   std::chrono::steady_clock::time_point begun_;
   std::chrono::steady_clock::time_point drawn_;
-  std::string refreshed_;  // lines that are not written yet, where there are no live ones
+  std::string refreshed_;                 // lines that are not written yet, where there are no live ones
+  std::set<InstanceAddress> secret_ids_;  // these objects got a declared secret without its mark, and may repeat it
   bool has_reported_ = false;
   RunningOperations running_;
   GraphLine graph_;

@@ -37,27 +37,52 @@ Value mark_strings(const Value& value, llvm::function_ref<bool(std::string_view)
   });
 }
 
+// Null if this run has not read it.
+std::shared_ptr<const builtin::OtherState> state_behind(const PlanParts& parts, const Value& object) {
+  const auto* provider =
+      dynamic_cast<const builtin::StateReadingProvider*>(parts.registry.unconfigured(std::string(kBuiltinProvider)));
+  return provider == nullptr ? nullptr : provider->states().find(object.without_deep_marks());
+}
+
 }  // namespace
 
+bool may_read_declared_output(const PlanParts& parts, const Value& object) {
+  const Value* outputs = object.find("outputs");
+  if (outputs == nullptr || !is_keyed(*outputs)) return outputs != nullptr && outputs->is_unknown() && !parts.has_paths;
+  const auto state = state_behind(parts, object);
+  return state != nullptr && std::ranges::any_of(state->outputs, [&](const auto& output) {
+           // A specification gets no sensitive output.
+           return (output.second.sensitive && !parts.has_paths) || hides_declared(output.second.hidden);
+         });
+}
+
+Value RemoteSecrets::mark_stored(const std::string& name, const StateOutput& output, const SecretCopies& relayed) {
+  if (output.sensitive) return recorder_.mark_foreign(output.value);
+  const Value record = parse_record(output.hidden, recorder_.has_guesses());
+  TextSet shown;
+  record.walk([&](std::span<const PathStep> path, const Value& part) {
+    if (!any(part.marks())) shown.insert(scalar_text(part));
+    return path.empty() || path.back().name.view() != kDeclaredMember;
+  });
+  const Value marked = mark_strings(output.value, [&](std::string_view text) {
+    if (!record.is_null()) return any(record.deep_marks()) && !text.empty() && !shown.contains(text);
+    return recorder_.has_guesses() && !passes::is_identifier_text(text) && relayed.find(text) != nullptr;
+  });
+  if (hides_declared(output.hidden))
+    for (const Str& text : secret_texts({&marked, 1})) recorder_.mark_foreign(Value::string(text));
+  return recorder_.mark_input(marked, passes::suspicion_of(name));
+}
+
 Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
-  const auto* provider =
-      dynamic_cast<const builtin::StateReadingProvider*>(with_.registry.unconfigured(std::string(kBuiltinProvider)));
   const Value* outputs = object.find("outputs");
   // Any output of a state that only the apply reads may be sensitive.
   if (outputs != nullptr && outputs->is_unknown() && !with_.has_paths) return object.with_marks(MarkSet::Sensitive);
-  if (provider == nullptr || outputs == nullptr || !is_keyed(*outputs)) return object;
-  // A specification gets no sensitive output.
-  const auto state = with_.has_paths ? nullptr : provider->states().find(object.without_deep_marks());
+  if (outputs == nullptr || !is_keyed(*outputs)) return object;
+  const auto state = state_behind(with_, object);
   std::map<std::string, Value> stored;
   if (state != nullptr) {
     const SecretCopies relayed = relayed_values(*state);
-    const auto is_relayed = [&](std::string_view text) {
-      return !passes::is_identifier_text(text) && relayed.find(text) != nullptr;
-    };
-    for (const auto& [name, output] : state->outputs)
-      stored[name] = output.sensitive
-                         ? recorder_.mark_foreign(output.value)
-                         : recorder_.mark_input(mark_strings(output.value, is_relayed), passes::suspicion_of(name));
+    for (const auto& [name, output] : state->outputs) stored[name] = mark_stored(name, output, relayed);
   }
   const auto planned = with_.upstream.roots.find(reader);
   std::vector<Value> values(outputs->elements().begin(), outputs->elements().end());
@@ -72,7 +97,7 @@ Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
       });
     } else if (state != nullptr && state->outputs.contains(name)) {
       value = stored[name];
-    } else if (state == nullptr && !with_.has_paths) {
+    } else if (state == nullptr && !with_.has_paths && recorder_.has_guesses()) {
       value = mark_strings(value, std::not_fn(passes::is_identifier_text));
     }
   }

@@ -6,6 +6,9 @@
 
 namespace pravo::runtime {
 
+// Whether the object of such a data source may have an output that comes from a declared secret.
+bool may_read_declared_output(const PlanParts& parts, const Value& object);
+
 class RemoteSecrets {
  public:
   RemoteSecrets(const PlanParts& parts, SecretRecorder& recorder) : with_(parts), recorder_(recorder) {}
@@ -14,6 +17,8 @@ class RemoteSecrets {
   Value mark(const InstanceAddress& reader, const Value& object);
 
  private:
+  Value mark_stored(const std::string& name, const StateOutput& output, const SecretCopies& relayed);
+
   const PlanParts& with_;
   SecretRecorder& recorder_;
 };

@@ -1,7 +1,6 @@
 #include "runtime/exec/plan/secrets/secret_recorder.h"
 
 #include <algorithm>
-#include <array>
 
 #include <llvm/ADT/StringExtras.h>
 
@@ -12,6 +11,19 @@
 #include "runtime/show/diff.h"
 
 namespace pravo::runtime {
+
+namespace {
+
+bool is_template(const Inst& inst) {
+  return inst.kind == OpKind::Template || inst.kind == OpKind::TemplateJoin || inst.kind == OpKind::Cue;
+}
+
+Value with_unknowns_withheld(const Value& value) {
+  if (value.is_wholly_known()) return value;
+  return value.is_unknown() ? Value::string(kWithheldText) : with_loose_parts(value, with_unknowns_withheld);
+}
+
+}  // namespace
 
 SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSources* sources, EvalHost& host,
                                SecretFlow& flow)
@@ -31,7 +43,8 @@ SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSourc
     body->insts.each([&](InstId, const Inst& inst) {
       needs_declared_ |= inst.kind == OpKind::MarkRemove || inst.kind == OpKind::Data;
     });
-  if (sources == nullptr) return;
+  if (sources == nullptr || !has_guesses()) return;
+  if (!sources->constant_names.empty()) marker_.guesses[{}] = sources->constant_names;
   for (const auto& [text, outline] : sources->constants) {
     constants_.insert(text);
     add_outline(text, outline);
@@ -75,14 +88,18 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
       is_foreign = is_foreign || foreign_.find(scalar_text(part)) != nullptr;
       return !is_foreign;
     });
-    if (is_foreign) return *operands[0];
+    if (is_foreign && has_guesses()) return *operands[0];
+    // The text of a plan shows it, as Terraform's does.
+    if (!has_guesses()) marker_.release(value);
   }
   if (any(value.marks()) && value.is_compound() && (inst.kind == OpKind::Call || inst.kind == OpKind::Convert))
     for (const Value* operand : operands) add_neighbours(*operand, false);
   if (any(value.marks()) && value.kind() == ValueKind::String)
     if (const auto outline = outline_of(inst, operands)) add_outline(scalar_text(value), *outline);
+  if (value.is_unknown() && any(value.marks()) && (inst.kind == OpKind::Call || is_template(inst)))
+    return with_outline(inst, operands, value);
   if (inst.kind == OpKind::Variable && any(inst.marks)) add_declared(value.with_marks(MarkSet::Sensitive));
-  Value marked = marker_(body, id, operands, value);
+  Value marked = has_guesses() ? marker_(body, id, operands, value) : value;
   const bool is_plain_variable = inst.kind == OpKind::Variable && !any(inst.marks);
   // Its type may be a set.
   if (is_plain_variable && any(marked.deep_marks()) && !recorded_.contains(marked.bits()))
@@ -99,7 +116,29 @@ void SecretRecorder::add_declared(const Value& value) {
 Value SecretRecorder::mark_foreign(const Value& value) {
   foreign_.add(value);
   record(value, true);
-  return value.with_marks(MarkSet::Sensitive);
+  Value marked = value.with_marks(MarkSet::Sensitive);
+  for (const Str& text : secret_texts({&marked, 1})) flow_.foreign.emplace(text.view());
+  return marked;
+}
+
+std::vector<Str> SecretRecorder::secrets_in(const Value& value) const {
+  std::vector<Str> out = secret_texts({&value, 1});
+  std::erase_if(out, [&](const Str& text) { return is_public(text); });
+  std::ranges::stable_sort(out, std::greater(), &Str::size);
+  return out;
+}
+
+void SecretRecorder::add_repetition(const std::string& text, std::span<const Str> secrets) {
+  constexpr size_t kShortest = 8;  // the gaps would give away a shorter one that is also part of a public word
+  if (flow_.secrets.contains(text)) return;
+  std::string outline = text;
+  for (const Str& secret : secrets) {
+    if (secret.size() < kShortest || text.find(secret.view()) == std::string::npos) return;
+    llvm::SmallVector<llvm::StringRef> rest;
+    llvm::StringRef(outline).split(rest, secret.view());
+    outline = llvm::join(rest, scalar_text(masked(Value::string(secret), true)));
+  }
+  if (outline != text && !holds_secret(outline)) add_outline(text, outline);
 }
 
 void SecretRecorder::record(const Value& value, bool is_marked) {
@@ -146,32 +185,43 @@ Value SecretRecorder::masked(const Value& value, bool is_marked) const {
   const auto is_public_key = [&](const Str& key) { return is_public(key) || program_.names->find(key).valid(); };
   if (value.is_compound() && (!is_marked || !is_keyed(value) || std::ranges::all_of(value.keys().all(), is_public_key)))
     return with_loose_parts(value, [&](const Value& part) { return masked(part, is_marked); });
+  if (value.is_unknown())
+    if (const auto known = unknown_outlines_.find(&value.refinements()); known != unknown_outlines_.end())
+      return Value::string(known->second.second);
   const std::string text = scalar_text(value);
   if (value.kind() == ValueKind::Bool || is_public(text)) return value.without_marks();
   const auto outline = flow_.outlines.find(text);
   return Value::string(outline != flow_.outlines.end() ? std::string_view(outline->second) : kWithheldText);
 }
 
+// The apply will complete the text, and the record needs to know which parts of it are public.
+Value SecretRecorder::with_outline(const Inst& inst, ValueRefs operands, const Value& unknown) {
+  const bool is_text = unknown.type().kind() == TypeKind::String ||
+                       (inst.kind == OpKind::Call && program_.text(NameId(inst.payload)).starts_with("template"));
+  const std::optional<std::string> outline = is_text ? outline_of(inst, operands) : std::nullopt;
+  if (!outline || outline->find(kWithheldText) == std::string::npos) return unknown;
+  Refinements refinements;
+  refinements.not_null = true;
+  Value out = Value::unknown(Type::string(), refinements).with_marks(unknown.marks());
+  unknown_outlines_.try_emplace(&out.refinements(), out, *outline);
+  return out;
+}
+
 // It is computed without any secret, so it cannot disclose one.
 std::optional<std::string> SecretRecorder::outline_of(const Inst& inst, ValueRefs operands) {
-  constexpr std::array kFormats = {FunctionId::Jsonencode,     FunctionId::Yamlencode, FunctionId::Templatefile,
-                                   FunctionId::Templatestring, FunctionId::Format,     FunctionId::Join,
-                                   FunctionId::Trimspace,      FunctionId::Chomp,      FunctionId::Indent,
-                                   FunctionId::Replace};
   const auto function = inst.kind == OpKind::Call ? find_function(program_.text(NameId(inst.payload))) : std::nullopt;
   if (function == FunctionId::Base64encode || function == FunctionId::Base64gzip)
     if (const std::string script = scalar_text(masked(*operands[0])); script.find('\n') != std::string::npos)
       return std::string(kDecodedLine) + script;
-  const bool is_template =
-      inst.kind == OpKind::Template || inst.kind == OpKind::TemplateJoin || inst.kind == OpKind::Cue;
-  if (!is_template && !llvm::is_contained(kFormats, function)) return std::nullopt;
+  const ResultContent content = function ? function_info(*function).content : ResultContent::Other;
+  if (!is_template(inst) && content != ResultContent::Kept && content != ResultContent::Edited) return std::nullopt;
   std::vector<Value> arguments;
   arguments.reserve(operands.size());
-  for (const Value* operand : operands) arguments.push_back(masked(*operand));
+  for (const Value* operand : operands) arguments.push_back(with_unknowns_withheld(masked(*operand)));
   const Result<Value> result =
       function ? call_function(*function, arguments, host_) : evaluate_plain_op(program_, inst, arguments);
   if (!result.ok() || result->kind() != ValueKind::String || any(result->marks())) return std::nullopt;
-  return without_secret_parts(result->as_string());
+  return has_guesses() ? without_secret_parts(result->as_string()) : std::string(result->as_string());
 }
 
 Value SecretRecorder::as_config(const Value& value) {
@@ -180,10 +230,6 @@ Value SecretRecorder::as_config(const Value& value) {
   return parts_of_outline(masked(value));
 }
 
-void SecretRecorder::finish() {
-  flow_.released = std::move(marker_.released);
-  flow_.guesses = std::move(marker_.guesses);
-  std::erase_if(flow_.guesses, [&](const std::string& name) { return name.empty() || holds_secret(name); });
-}
+void SecretRecorder::finish() { flow_.released = std::move(marker_.released); }
 
 }  // namespace pravo::runtime

@@ -15,17 +15,26 @@ class SecretRecorder {
 
   // A ValueMarker.
   Value mark(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value);
-  Value mark_input(const Value& value, passes::Suspicion suspicion) { return marker_.mark_input(value, suspicion); }
+  Value mark_input(const Value& value, passes::Suspicion suspicion) {
+    return has_guesses() ? marker_.mark_input(value, suspicion) : value;
+  }
+  bool has_guesses() const { return flow_.has_guesses; }
+  const auto& guesses() const { return marker_.guesses; }
   // With marks on SecretSources::constants, which evaluation does not pass to mark().
   Value mark_constants(const Value& value) const;
   // Another root has declared it, so `nonsensitive` does not release it here.
   Value mark_foreign(const Value& value);
   // Nor does it release a copy of the marked parts of this value.
   void add_declared(const Value& value);
+  bool has_declared() const { return !foreign_.empty(); }
   bool holds_declared(std::string_view text) const { return foreign_.find(text) != nullptr; }
   bool holds_secret(std::string_view text) const {
     return flow_.secrets.contains(text) || copies_.find(text) != nullptr;
   }
+  // The secret texts of a recorded value, the longest first.
+  std::vector<Str> secrets_in(const Value& value) const;
+  // A provider has made the text from these secrets. The rest of it may be shown if it spells out all of them.
+  void add_repetition(const std::string& text, std::span<const Str> secrets);
   // In the form of SecretFlow::configs.
   Value as_config(const Value& value);
   // Adds the texts of its marked parts to the secrets.
@@ -39,6 +48,7 @@ class SecretRecorder {
   void add_outline(const std::string& text, const std::string& outline);
   void add_neighbours(const Value& value, bool is_released);
   Value masked(const Value& value, bool is_marked = false) const;
+  Value with_outline(const Inst& inst, ValueRefs operands, const Value& unknown);
   std::optional<std::string> outline_of(const Inst& inst, ValueRefs operands);
 
   const Program& program_;
@@ -48,6 +58,8 @@ class SecretRecorder {
   TextSet constants_;
   TextSet sources_;     // secrets as a whole, which get no outline
   TextSet neighbours_;  // marked only because a function has put them into one collection with a secret
+  // The outlines of unknown strings, by the address of their refinements, which the value keeps alive.
+  std::map<const Refinements*, std::pair<Value, std::string>> unknown_outlines_;
   SecretCopies copies_;
   SecretCopies foreign_;
   bool needs_declared_ = false;                              // only `nonsensitive` and data sources do

@@ -6,12 +6,14 @@
 
 #include <llvm/ADT/STLExtras.h>
 
-#include "ir/base/encoding.h"
 #include "ir/program/walk.h"
 #include "ir/value/with_elements.h"
 #include "passes/analysis/secret_sources.h"
+#include "passes/analysis/sources.h"
+#include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/plan/parts/regular_files_host.h"
+#include "runtime/exec/plan/secrets/provider_results.h"
 #include "runtime/exec/plan/secrets/remote_secrets.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
@@ -37,11 +39,6 @@ Value argument_to_publish(const Value& argument, const Value* planned) {
   });
 }
 
-// Of an attribute that only the apply computes. Its readers record it as hidden until the next apply can tell.
-bool may_come_to_repeat(const ResourceInfo& info, std::string_view attribute) {
-  return info.mode == ResourceMode::Data || passes::suspicion_of(attribute) != passes::Suspicion::Setting;
-}
-
 class SecretTrace final : private EffectSource {
  public:
   SecretTrace(const PlanParts& parts, SecretFlow& flow) : with_(parts), flow_(flow) {}
@@ -59,6 +56,7 @@ class SecretTrace final : private EffectSource {
       flow_.configs[address_of(program_, NameKind::Output, output.name)] =
           recorder_.as_config(evaluate(interpreter_.root(), output.inst));
     recorder_.finish();
+    name_guesses();
   }
 
  private:
@@ -189,6 +187,37 @@ class SecretTrace final : private EffectSource {
     flow_.configs.try_emplace(address.to_string(), recorder_.as_config(config));
   }
 
+  // Only those that reach a change have hidden something.
+  void name_guesses() {
+    const auto& guesses = recorder_.guesses();
+    if (guesses.empty()) return;
+    passes::Slice slice(with_.modules, passes::Slice::Reach::Decisions);
+    for (const InstanceChange& change : with_.plan.changes)
+      if (const NodeIndex n = change.is_news() ? declared_block(with_.graph, change.address.resource) : kNoNode;
+          n != kNoNode)
+        slice.add({with_.graph[n].module, with_.graph.info(n).inst});
+    for (const OutputInfo& output : with_.modules.body(0).outputs)
+      if (const auto change = std::ranges::find(with_.plan.outputs, program_.text(output.name), &OutputChange::name);
+          change != with_.plan.outputs.end() && change->action != Action::NoOp && !change->sensitive)
+        slice.add({0, output.inst});
+    const auto add_names = [&](const passes::SecretMarker::Site& site) {
+      if (const auto found = guesses.find(site); found != guesses.end())
+        for (const std::string& name : found->second)
+          if (!name.empty() && !recorder_.holds_secret(name)) flow_.guesses.insert(name);
+    };
+    add_names({});
+    slice.run([&](const passes::ValuePart& part) {
+      const ModuleBody& body = with_.modules.body(part.module);
+      add_names({&body, part.id});
+      if (const ResourceInfo* block = resource_of(body, part.id)) {
+        if (part.path.empty() || passes::suspicion_of(part.path.back()) != passes::Suspicion::Setting)
+          slice.add({part.module, body.operand(part.id, 0)});
+        slice.add({part.module, block->expand});
+      }
+      return true;
+    });
+  }
+
   // --- the objects of the walk
 
   static const Domain& domain_in(const ModuleInstance& module, InstId expand) {
@@ -225,43 +254,8 @@ class SecretTrace final : private EffectSource {
     return {EffectResult::State::Ready,
             with_.walk.reads_other_state(info)
                 ? remote_.mark(instance_address(with_.interpreter, *walked, resource, row), object)
-                : with_secrets_of(info, object, instances_[id].config.value_or(Value())),
+                : mark_provider_result(recorder_, program_, info, object, instances_[id].config.value_or(Value())),
             0};
-  }
-
-  // A provider may normalize an argument, and repeat it in any other attribute.
-  Value with_secrets_of(const ResourceInfo& info, const Value& object, const Value& config) {
-    const std::string_view type = program_.text(info.type);
-    const Value* path = info.mode == ResourceMode::Data ? object.find("filename") : nullptr;
-    const bool is_secret_file =
-        path != nullptr && passes::suspicion_of_path(scalar_text(*path)) > passes::Suspicion::None;
-    if (!any(config.deep_marks()) && !type.starts_with("random_") && info.mode != ResourceMode::Data) return object;
-    TextSet given;
-    config.walk([&](std::span<const PathStep>, const Value& part) {
-      if (!any(part.marks())) given.insert(scalar_text(part));
-      return !any(part.marks());
-    });
-    std::vector<Value> attributes;
-    for (size_t i = 0; i < object.length(); ++i) {
-      const Value* argument = is_keyed(config) ? config.find(object.key(i)) : &config;
-      const bool is_secret = is_secret_file || (argument != nullptr && any(argument->deep_marks())) ||
-                             passes::suspicion_of_attribute(type, program_.text(info.name), object.key(i)) >
-                                 passes::suspicion_of(object.key(i));
-      const bool may_repeat = argument == nullptr && any(config.deep_marks());
-      attributes.push_back(object.element(i).transform([&](std::span<const PathStep>, const Value& part) {
-        constexpr size_t kLongerThanDigest = 128;  // such base64 may be compressed
-        const std::string text = scalar_text(part);
-        const bool repeats =
-            may_repeat && (part.is_unknown() ? may_come_to_repeat(info, object.key(i))
-                                             : recorder_.holds_secret(text) ||
-                                                   (text.size() > kLongerThanDigest && decode_base64(text)));
-        const bool is_own = part.is_unknown() || (!text.empty() && !given.contains(text));
-        // It may read a file or a parameter that this root has written.
-        const bool reads_back = info.mode == ResourceMode::Data && recorder_.holds_declared(text);
-        return (is_secret || repeats || reads_back) && is_own ? part.with_marks(MarkSet::Sensitive) : part;
-      }));
-    }
-    return with_elements(object, std::move(attributes));
   }
 
   EffectResult all_instances(ModuleInstance& /*module*/, uint32_t /*resource*/) override {
@@ -284,21 +278,9 @@ class SecretTrace final : private EffectSource {
 
 }  // namespace
 
-bool has_secret_source(const PlanParts& parts) {
-  const RunContext& context = parts.context;
-  if (!context.secret_sources || passes::may_have_secrets(context.program, *context.secret_sources)) return true;
-  passes::SecretMarker marker(context.program, context.secret_sources.get());
-  const ModuleBody& root = context.program.body(ModuleId(0));
-  for (const RootVariable& input : context.variables)
-    if (const auto declared = std::ranges::find(root.variables, input.name, &VariableInfo::name);
-        declared != root.variables.end() && any(marker(root, declared->inst, {}, input.value).deep_marks()))
-      return true;
-  return std::ranges::any_of(parts.plan.changes,
-                             [](const InstanceChange& change) { return any(change.after.deep_marks()); });
-}
-
-std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts) {
+std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts, bool with_guesses) {
   auto flow = std::make_shared<SecretFlow>();
+  flow->has_guesses = with_guesses;
   SecretTrace(parts, *flow).run();
   return flow;
 }

@@ -7,10 +7,7 @@
 
 namespace pravo::runtime {
 
-// After the walk. If this is false, trace_secrets() would find nothing to record.
-bool has_secret_source(const PlanParts& parts);
-
 // After the walk, whose objects it uses: it reads and opens nothing.
-std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts);
+std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts, bool with_guesses);
 
 }  // namespace pravo::runtime

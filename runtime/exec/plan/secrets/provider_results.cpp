@@ -1,0 +1,92 @@
+#include "runtime/exec/plan/secrets/provider_results.h"
+
+#include "ir/base/encoding.h"
+#include "ir/value/with_elements.h"
+#include "runtime/show/diff.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+class ResultMarker {
+ public:
+  ResultMarker(SecretRecorder& recorder, const Program& program, const ResourceInfo& info, const Value& config)
+      : recorder_(recorder),
+        type_(program.text(info.type)),
+        label_(program.text(info.name)),
+        is_data_(info.mode == ResourceMode::Data),
+        config_(config),
+        secrets_(recorder.secrets_in(config)) {
+    config.walk([&](std::span<const PathStep>, const Value& part) {
+      if (!any(part.marks())) given_.insert(scalar_text(part));
+      return !any(part.marks());
+    });
+  }
+
+  Value attribute(const Value& object, size_t index) {
+    const std::string_view name = object.key(index);
+    const Value* argument = is_keyed(config_) ? config_.find(name) : &config_;
+    const bool is_secret = is_guessed(object, name) || (argument != nullptr && any(argument->deep_marks()));
+    const bool may_repeat = argument == nullptr && any(config_.deep_marks());
+    const bool may_read_back = is_data_ && names_read_content(name);
+    if (!is_secret && !may_repeat && !may_read_back) return object.element(index);
+    return object.element(index).transform([&](std::span<const PathStep>, const Value& part) {
+      const std::string text = scalar_text(part);
+      if (!part.is_unknown() && (text.empty() || given_.contains(text))) return part;
+      const bool is_hidden =
+          is_secret || (may_repeat && (part.is_unknown() ? may_come_to_repeat(name) : repeats(part, text))) ||
+          (may_read_back && (part.is_unknown() ? recorder_.has_declared() : recorder_.holds_declared(text)));
+      return is_hidden ? part.with_marks(MarkSet::Sensitive) : part;
+    });
+  }
+
+ private:
+  bool is_guessed(const Value& object, std::string_view name) const {
+    if (!recorder_.has_guesses()) return false;
+    const Value* path = is_data_ ? object.find("filename") : nullptr;
+    return (path != nullptr && passes::suspicion_of_path(scalar_text(*path)) > passes::Suspicion::None) ||
+           passes::suspicion_of_attribute(type_, label_, name) > passes::suspicion_of(name);
+  }
+
+  // Of an attribute that only the apply computes. Its readers record it as hidden until the next apply can tell.
+  bool may_come_to_repeat(std::string_view name) const {
+    return is_data_ || (passes::suspicion_of(name) != passes::Suspicion::Setting &&
+                        (recorder_.has_guesses() || type_ == "terraform_data"));
+  }
+
+  bool repeats(const Value& part, const std::string& text) {
+    constexpr size_t kLongerThanDigest = 128;  // such base64 may be compressed
+    if (any(part.deep_marks()) || (text.size() > kLongerThanDigest && decode_base64(text))) return true;
+    if (!recorder_.holds_secret(text) && !repeats_secret(text, secrets_)) return false;
+    recorder_.add_repetition(text, secrets_);
+    return true;
+  }
+
+  SecretRecorder& recorder_;
+  std::string_view type_;
+  std::string_view label_;
+  bool is_data_;
+  const Value& config_;
+  std::vector<Str> secrets_;
+  TextSet given_;  // the unmarked texts of the configuration
+};
+
+}  // namespace
+
+bool names_read_content(std::string_view attribute) {
+  return attribute == "content" || attribute.ends_with("_base64") || attribute.ends_with("body") ||
+         attribute == "data" || attribute == "result" || attribute.ends_with("value");
+}
+
+Value mark_provider_result(SecretRecorder& recorder, const Program& program, const ResourceInfo& info,
+                           const Value& object, const Value& config) {
+  if (!any(config.deep_marks()) && !program.text(info.type).starts_with("random_") && info.mode != ResourceMode::Data)
+    return object;
+  ResultMarker marker(recorder, program, info, config);
+  std::vector<Value> attributes;
+  attributes.reserve(object.length());
+  for (size_t i = 0; i < object.length(); ++i) attributes.push_back(marker.attribute(object, i));
+  return with_elements(object, std::move(attributes));
+}
+
+}  // namespace pravo::runtime
