@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <llvm/ADT/StringExtras.h>
+#include <llvm/Support/SaveAndRestore.h>
 
 #include "ir/base/path.h"
 #include "ir/functions/functions.h"
@@ -51,9 +52,10 @@ Value SecretMarker::mark_named(std::string_view name, const Value& value, Suspic
   }
   if (sources_ != nullptr && sources_->names.secret.contains(name)) suspicion = Suspicion::Password;
   Value out = mark(value, suspicion, is_input);
-  // A key that the source does not spell out may be a secret itself.
+  // A key that the source does not spell out, and that names no credential, may be a secret itself.
   if (out.deep_marks() != value.deep_marks() && value.is_known() && (is_input || suspicion > Suspicion::None) &&
-      (!value.is_compound() || suspicion > Suspicion::None) && program_->names->find(name).valid())
+      (!value.is_compound() || suspicion > Suspicion::None) && !is_inside_secret_ &&
+      (program_->names->find(name).valid() || suspicion_of(name) >= Suspicion::Token))
     guesses[site_].emplace(name);
   return out;
 }
@@ -112,6 +114,7 @@ Value SecretMarker::mark(const Value& value, Suspicion suspicion, bool is_input)
   Value out = value;
   if (value.is_compound()) {
     const bool has_keys = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+    const llvm::SaveAndRestore<bool> inside(is_inside_secret_, is_inside_secret_ || any(value.marks()));
     std::vector<Value> parts;
     parts.reserve(value.length());
     for (size_t i = 0; i < value.length(); ++i)

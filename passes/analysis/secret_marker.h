@@ -60,6 +60,7 @@ class SecretMarker {
   const Program* program_;
   const SecretSources* sources_;
   Site site_{};
+  bool is_inside_secret_ = false;  // a guess there hides nothing more
   std::map<const char*, FileText> files_;
   // Many instances get one shared value. The original is held, so that no other gets its bits.
   std::map<std::tuple<std::pair<uint64_t, uint64_t>, Suspicion, bool>, std::pair<Value, Value>> marked_;

@@ -19,6 +19,11 @@ void append_review_list(std::string& out, std::string_view name, const Items& it
   out += ']';
 }
 
+void append_texts_if_any(std::string& out, std::string_view name, const std::vector<std::string>& texts) {
+  if (!texts.empty())
+    append_review_list(out, name, texts, [&](const std::string& text) { append_json_string(out, text, false); });
+}
+
 void append_redacted(std::string& out, const std::string& prefix, const Redactions& redactions) {
   append_review_list(out, prefix + "values", redactions.values, [&](const auto& entry) {
     append_json_string(out += R"({"of":)", entry.first, false);
@@ -86,16 +91,13 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
   append_redacted(out, "", redactions);
   if (!record.in_text.values.empty() || !record.in_text.texts.empty())
     append_redacted(out, "declared_", record.in_text);
-  if (!record.unmarked_secrets.empty())
-    append_review_list(out, "unmarked_secrets", record.unmarked_secrets,
-                       [&](const std::string& text) { append_json_string(out, text, false); });
+  append_texts_if_any(out, "unmarked_secrets", record.unmarked_secrets);
+  append_texts_if_any(out, "secret_provisioners", record.secret_provisioners);
   if (record.hidden)
     append_review_list(out, "hidden", *record.hidden, [&](const auto& entry) {
       out += format_text_fields({{"of", entry.first}, {"record", entry.second}});
     });
-  if (!redactions.guesses.empty())
-    append_review_list(out, "guesses", redactions.guesses,
-                       [&](const std::string& name) { append_json_string(out, name, false); });
+  append_texts_if_any(out, "guesses", redactions.guesses);
   if (!record.renames.empty())
     append_review_list(out, "renames", record.renames, [&](const auto& entry) {
       out += format_text_fields({{"from", entry.first}, {"to", entry.second}});
@@ -138,6 +140,8 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
         auto one = read_review_texts(reader);
         hidden.emplace(one["of"], one["record"]);
       });
+    } else if (key == "secret_provisioners") {
+      read_elements(reader, [&] { record.secret_provisioners.push_back(read_text(reader)); });
     } else if (key == "unmarked_secrets") {
       read_elements(reader, [&] { record.unmarked_secrets.push_back(read_text(reader)); });
     } else if (key == "guesses") {

@@ -37,7 +37,7 @@ struct Redactions {
 };
 
 inline constexpr std::string_view kNothingHidden = "{}";
-// In a record, beside the attributes: the same record for declared sources alone.
+// In a record, beside the attributes: the names of those that hold a declared secret without its mark.
 inline constexpr std::string_view kDeclaredMember = "[declared]";
 
 struct ReviewRecord {
@@ -45,7 +45,8 @@ struct ReviewRecord {
   std::vector<PlanFinding> findings;
   Redactions redactions;
   Redactions in_text;  // for the text of `plan` and `apply`, which hides only what comes from declared sources
-  std::vector<std::string> unmarked_secrets;  // what that hides, for the messages of the apply
+  std::vector<std::string> unmarked_secrets;     // what that hides, for the messages of the apply
+  std::vector<std::string> secret_provisioners;  // as in SecretFlow
   // What the apply stores as InstanceObject::hidden, by address or "output NAME", unless nothing is hidden. Nothing in
   // a plan whose secrets were not traced.
   std::optional<std::map<std::string, std::string>> hidden;

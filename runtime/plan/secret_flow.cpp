@@ -54,7 +54,12 @@ Value parse_record(std::string_view stored, bool with_guesses) {
   std::vector<Value> declared;
   record.walk([&](std::span<const PathStep>, const Value& part) {
     if (part.kind() != ValueKind::Object) return true;
-    if (const Value* member = part.find(kDeclaredMember)) declared.push_back(*member);
+    const Value* names = part.find(kDeclaredMember);
+    for (size_t i = 0; names != nullptr && names->is_compound() && i < names->length(); ++i) {
+      const std::string name = scalar_text(names->element(i));
+      const Value* shown = part.find(name);
+      declared.push_back(Value::object({{Str(name), shown != nullptr ? *shown : Value::string(kWithheldText)}}));
+    }
     return false;
   });
   return parts_of_outline(Value::tuple(std::move(declared)));

@@ -29,6 +29,8 @@ struct SecretFlow {
   // By address, the arguments of an instance or the value of an output, as objects and tuples whose secret parts are
   // marked. A document with an outline is split into its parts.
   std::map<std::string, Value> configs;
+  std::map<std::string, std::vector<Str>> received;  // by address, the secrets in those arguments
+  TextSet provisioners;                              // "ADDRESS INSTRUCTION" of those whose configuration has a secret
   TextSet guesses;        // the names of the variables, keys and files that were taken for secrets and reach a change
   bool is_traced = true;  // false for a plan of an earlier release, in which only copies can be sought
   Diagnostics failures;   // of expressions, worded without the secrets

@@ -133,10 +133,15 @@ class PlanRedactor {
 
   void keep(const std::string& key, Attributes record) {
     if (record.empty()) return;
-    if (!flow_.has_guesses)
-      record = {{Str(kDeclaredMember), Value::object(std::move(record))}};
-    else if (const Value of_text = json_document(hidden_[key]); of_text.is_compound())
+    if (!flow_.has_guesses) {
+      // The outlines of this view would put guessed secrets into the record.
+      std::vector<Value> names;
+      names.reserve(record.size());
+      for (const auto& [name, shown] : record) names.push_back(Value::string(name));
+      record = {{Str(kDeclaredMember), Value::tuple(std::move(names))}};
+    } else if (const Value of_text = json_document(hidden_[key]); of_text.is_compound()) {
       record.emplace_back(of_text.key(0), of_text.element(0));
+    }
     const Result<std::string> text = encode_json(Value::object(std::move(record)));
     hidden_[key] = text.ok() ? *text : "";
   }
@@ -151,6 +156,7 @@ class PlanRedactor {
     const Value old = parse_record(stored, flow_.has_guesses);
     ValueRedactor::Change sides{change.before, change.after, config_of(address), old, resource.type,
                                 resource.name, is_drift};
+    if (const auto found = flow_.received.find(address); found != flow_.received.end()) sides.received = found->second;
     if (schemas_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address))
       if (const Schema* schema = schemas_->schema(change.provider, resource, change.before))
         sides.unchanged = &schema->block;
@@ -192,10 +198,10 @@ class PlanRedactor {
     const auto prior = plan_.prior.outputs.find(change.name);
     const Value old =
         prior == plan_.prior.outputs.end() ? Value() : parse_record(prior->second.hidden, flow_.has_guesses);
-    const Value config = config_of(plan_.addresses().named(NameKind::Output, change.name));
-    keep(redaction_key(change),
-         add(redaction_key(change), {named(change.before), named(change.after), named(config), old},
-             change.action != Action::NoOp));
+    const std::string address = plan_.addresses().named(NameKind::Output, change.name);
+    ValueRedactor::Change sides{named(change.before), named(change.after), named(config_of(address)), old};
+    if (const auto found = flow_.received.find(address); found != flow_.received.end()) sides.received = found->second;
+    keep(redaction_key(change), add(redaction_key(change), sides, change.action != Action::NoOp));
   }
 
   Plan& plan_;
@@ -245,6 +251,7 @@ void redact_text(Plan& plan) {
   SecretFlow& flow = plan.declared_flow ? *plan.declared_flow : untraced;
   PlanRedactor redactor(plan, flow, &plan.review.in_text);
   redactor.run();
+  plan.review.secret_provisioners.assign(flow.provisioners.begin(), flow.provisioners.end());
   // A saved plan has these values anyway, unlike the other secrets of the flow.
   std::ranges::set_union(flow.foreign, redactor.old_secrets(), std::back_inserter(plan.review.unmarked_secrets));
 }

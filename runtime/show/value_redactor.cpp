@@ -79,6 +79,7 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
       change_(std::move(change)),
       has_secrets_(any(change_.config.deep_marks() | change_.record.deep_marks())) {
   add_unmarked_texts(change_.config, configured_);
+  for (const Str& text : change_.received) add_own_secret(text);
   if (!change_.is_drift && !change_.before.is_null()) add_unmarked_texts(change_.after, kept_);
   for (const Value* side : {&change_.before, &change_.after})
     for (size_t i = 0; any(side->deep_marks()) && is_keyed(*side) && i < side->length(); ++i)
@@ -184,7 +185,7 @@ Value ValueRedactor::part(const Value& value, const Place& place) {
 
 bool ValueRedactor::is_public(std::string_view text, const Place& place) const {
   return place.given.empty() ? configured_.contains(text)
-                             : beside_.contains(text) && !secrets_.flow.secrets.contains(text);
+                             : beside_.contains(text) && std::ranges::count(change_.received, text, &Str::view) == 0;
 }
 
 // Only a plan that is published has `holds_declared`, and the record must not depend on that.
@@ -201,8 +202,7 @@ bool ValueRedactor::is_copy(std::string_view text) const {
   };
   if (outlines_.contains(text) || holds_secret(text) || std::ranges::any_of(short_, is_part)) return true;
   const bool is_unrecorded = change_.record.is_null() && !change_.before.is_null();
-  return (has_secrets_ || is_unrecorded) &&
-         (secrets_.flow.secrets.contains(text) || secrets_.copies.find(text) != nullptr);
+  return is_unrecorded && (secrets_.flow.secrets.contains(text) || secrets_.copies.find(text) != nullptr);
 }
 
 Value ValueRedactor::scalar(const Value& value, Place place) {

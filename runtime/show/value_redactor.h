@@ -15,7 +15,7 @@ namespace pravo::runtime {
 // What the changes of a plan share.
 struct PlanSecrets {
   const SecretFlow& flow;
-  SecretCopies copies;  // of its secrets; sought only in an object that has got one, or has no record
+  SecretCopies copies;  // of its secrets; sought only in an object that has no record
   // Whether a text holds a sensitive value of the plan or the state. A server can return one in another object.
   std::function<bool(std::string_view)> holds_declared = [](std::string_view) { return false; };
 };
@@ -33,6 +33,7 @@ class ValueRedactor {
     bool is_foreign = false;  // `before` may be an object of another state, so only single words of it are shown
     // Set if `before` is as it was recorded. The record then vouches for all that the provider does not compute.
     const SchemaBlock* unchanged = nullptr;
+    std::span<const Str> received{};  // as in SecretFlow
   };
 
   ValueRedactor(const PlanSecrets& secrets, Change change);

@@ -106,7 +106,10 @@ void Provisioners::provision(TaskId task) {
       return end(false);
     }
     if (with_.withheld.refuse(config, info.range)) return end(false);
-    if (!connection) call->holds_secrets = any(config.deep_marks());
+    if (!connection)
+      call->holds_secrets =
+          any(config.deep_marks()) ||
+          std::ranges::count(with_.review.secret_provisioners, where + ' ' + std::to_string(inst.index)) > 0;
     if (!connection && !call->holds_secrets) with_.reporter.add_provisioner(provisioning.address, config);
     with_.reporter.secrets().add(config);
     (connection ? call->connection : call->config) = config.without_deep_marks();

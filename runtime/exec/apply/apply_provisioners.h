@@ -16,6 +16,7 @@ class Provisioners {
  public:
   struct Collaborators {
     const RunContext& context;
+    const ReviewRecord& review;
     Diagnostics& diags;
     Walk& walk;
     TrackingHost& host;

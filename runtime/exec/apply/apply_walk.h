@@ -97,7 +97,7 @@ class ApplyWalk : public Walk {
   const Plan& plan_;
   ApplyResult& result_;
   StateRecorder state_;
-  Provisioners provisioners_{{context_, diags_, *this, host_, scheduler_, reporter_, withheld_, state_}};
+  Provisioners provisioners_{{context_, plan_.review, diags_, *this, host_, scheduler_, reporter_, withheld_, state_}};
   preflight::ApplyPhase preflight_{{context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_}};
   std::unordered_map<std::string, Planned> planned_;  // by address
   std::vector<Destroy> destroys_;                     // by DestroyId

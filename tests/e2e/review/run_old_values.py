@@ -39,6 +39,12 @@ class Records(Reviewed):
         self.write("")
         self.assertIn("terraform_data.b", self.comment())
 
+    def test_a_copy_of_an_ignored_argument(self):
+        self.write(PASSWORD + data("a", 'input = "as ${var.db_password}"', "lifecycle { ignore_changes = [input] }"))
+        self.apply()
+        self.write("b.tf", data("b", "input = terraform_data.a.output"))
+        self.assertIn("terraform_data.b", self.comment(TF_VAR_db_password="rotated since"))
+
     def test_a_secret_key_and_a_copy_that_only_the_apply_computes(self):
         self.write(PASSWORD + data("a", "for_each = toset([var.db_password])") + data("b", "input = var.db_password") +
                    data("c", "input = base64gzip(terraform_data.b.output)"))

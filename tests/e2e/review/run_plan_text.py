@@ -57,6 +57,23 @@ class PlanText(ProjectCase):
         self.hides("apply -auto-approve", '"(withheld 1)-')
         self.hides("destroy -auto-approve")
 
+    def test_an_unread_secret_hides_no_equal_text(self):
+        self.write("up/more.tf", block('output "all"', 'value = { stage = "production" }', "sensitive = true"))
+        self.apply(cwd="up")
+        self.write(reader("up") + data("a", 'input = ["production", local.up.x]') +
+                   data("b", "input = random_pet.p.id") +
+                   block('resource "random_pet" "p"', 'prefix = "production"', "keepers = { a = local.up.x }"))
+        self.hides("apply -auto-approve", '"production",')
+        self.pravoc("plan", "-out=saved", "-replace=terraform_data.b")
+        for command in ("show saved", "show -markdown saved"):
+            self.hides(command, '"production-')
+
+    def test_the_record_holds_no_guessed_secret(self):
+        self.write(reader("up") + 'locals { password = "guessed" }\n' +
+                   data("a", "input = [local.password, local.up.x]"))
+        self.apply()
+        self.assertNotRegex(self.instances("a")[0]["pravo_hidden"], "guessed|marmot")
+
     def test_errors_and_imports(self):
         for text in (data("a", "input = tonumber(upper(local.up.x))"), data("a", "input = file(local.up.x)"), block(
                 'resource "local_file" "a"', 'filename = "a"', 'content = ""', "file_permission = local.up.x")):
@@ -67,9 +84,10 @@ class PlanText(ProjectCase):
         self.hides("apply -auto-approve", "imported from")
 
     def test_a_provisioner_of_a_saved_plan(self):
-        self.write(reader("up") + data("a", block('provisioner "local-exec"', 'command = "echo is ${local.up.x}"')))
+        self.write(reader("up") + data("a", *(block('provisioner "local-exec"', f'command = "echo {text}"')
+                                              for text in ("${upper(local.up.x)}", "at ${local.up.host} ${self.id}"))))
         self.pravoc("plan", "-out=saved")
-        self.hides("apply saved", "is (sensitive value)")
+        self.hides("apply saved", "(local-exec): at public-host")
 
     def test_an_output_that_becomes_sensitive(self):
         self.write(reader("up") + data("a", "input = local.up.host") + block('output "o"', "value = local.up.host"))

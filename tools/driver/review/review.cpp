@@ -242,9 +242,10 @@ std::string Review::withheld_note() const {
   if (parts.empty() || changes.empty()) return {};
   const std::string note = fmt::format("Values withheld, changed or not: {}.", fmt::join(parts, ", and "));
   if (withheld_secrets == 0) return note + " An apply with pravoc records it for the objects that remain.";
+  if (guesses.empty()) return note + " They come from sensitive values, or look like credentials.";
   return fmt::format(
-      "{}{} To correct a guess, add the name of the variable, key or file to `public_names` in `pravoc.hcl`.", note,
-      guesses.empty() ? "" : fmt::format(" Taken for secrets: {}.", choices({}, {guesses.begin(), guesses.end()})));
+      "{} Taken for secrets: {}. To correct a guess, add it to `public_names` in `pravoc.hcl`, and plan again.", note,
+      choices({}, {guesses.begin(), guesses.end()}));
 }
 
 size_t Review::count(runtime::RowKind kind) const {

@@ -102,8 +102,8 @@ class ConstantSearch final : public CueEvaluation {
   }
 
   void add_name(cue::Vertex& field, CueSecrets& secrets) {
-    if (!any_conjunct(field, [](const cue::Conjunct& one) { return one.expression->kind == cue::NodeKind::Literal; }))
-      return;
+    const auto is_written = [](const cue::Conjunct& one) { return one.expression->kind == cue::NodeKind::Literal; };
+    if (!any_conjunct(field, is_written) && cue::enclosing_object(field) != nullptr) return;
     cue::Vertex* named = &field;
     while (named != nullptr && named->label.valid() && (named->label.is_index() || secrets.has_secret_label(*named)))
       named = named->parent;

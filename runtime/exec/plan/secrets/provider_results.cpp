@@ -1,5 +1,7 @@
 #include "runtime/exec/plan/secrets/provider_results.h"
 
+#include <llvm/ADT/StringExtras.h>
+
 #include "ir/base/encoding.h"
 #include "ir/value/with_elements.h"
 #include "runtime/show/diff.h"
@@ -7,6 +9,12 @@
 namespace pravo::runtime {
 
 namespace {
+
+// The content of a file or a page, which this root may have written.
+bool names_read_content(std::string_view attribute) {
+  return attribute == "content" || attribute.ends_with("_base64") || attribute.ends_with("body") ||
+         attribute == "data" || attribute == "result" || attribute.ends_with("value");
+}
 
 class ResultMarker {
  public:
@@ -21,6 +29,17 @@ class ResultMarker {
       if (!any(part.marks())) given_.insert(scalar_text(part));
       return !any(part.marks());
     });
+    for (const Str& secret : secrets_) copies_.add(Value::string(secret));
+  }
+
+  // With `ignore_changes`, an object keeps an earlier secret.
+  void add_kept_arguments(const Value& object) {
+    for (size_t i = 0; is_keyed(config_) && i < config_.length(); ++i)
+      if (const Value* kept = object.find(config_.key(i)); kept != nullptr && any(config_.element(i).deep_marks()))
+        kept->walk([&](std::span<const PathStep>, const Value& part) {
+          if (part.kind() == ValueKind::String) kept_.emplace(part.as_string());
+          return true;
+        });
   }
 
   Value attribute(const Value& object, size_t index) {
@@ -28,14 +47,16 @@ class ResultMarker {
     const Value* argument = is_keyed(config_) ? config_.find(name) : &config_;
     const bool is_secret = is_guessed(object, name) || (argument != nullptr && any(argument->deep_marks()));
     const bool may_repeat = argument == nullptr && any(config_.deep_marks());
-    const bool may_read_back = is_data_ && names_read_content(name);
+    const bool may_read_back = is_data_ && argument == nullptr && recorder_.has_declared();
     if (!is_secret && !may_repeat && !may_read_back) return object.element(index);
     return object.element(index).transform([&](std::span<const PathStep>, const Value& part) {
       const std::string text = scalar_text(part);
       if (!part.is_unknown() && (text.empty() || given_.contains(text))) return part;
-      const bool is_hidden =
-          is_secret || (may_repeat && (part.is_unknown() ? may_come_to_repeat(name) : repeats(part, text))) ||
-          (may_read_back && (part.is_unknown() ? recorder_.has_declared() : recorder_.holds_declared(text)));
+      if (is_secret && argument != nullptr && !text.empty())
+        recorder_.add_repetition(text, recorder_.secrets_in(*argument));
+      const bool is_hidden = is_secret ||
+                             (may_repeat && (part.is_unknown() ? may_come_to_repeat(name) : repeats(part, text))) ||
+                             (may_read_back && (part.is_unknown() ? names_read_content(name) : reads_back(name, text)));
       return is_hidden ? part.with_marks(MarkSet::Sensitive) : part;
     });
   }
@@ -57,9 +78,30 @@ class ResultMarker {
   bool repeats(const Value& part, const std::string& text) {
     constexpr size_t kLongerThanDigest = 128;  // such base64 may be compressed
     if (any(part.deep_marks()) || (text.size() > kLongerThanDigest && decode_base64(text))) return true;
-    if (!recorder_.holds_secret(text) && !repeats_secret(text, secrets_)) return false;
+    if (!kept_.contains(text) && copies_.find(text) == nullptr && !repeats_secret(text, secrets_)) return false;
     recorder_.add_repetition(text, secrets_);
     return true;
+  }
+
+  // A region or a name may equal a part of a secret by chance, and so may an argument that a document repeats.
+  bool reads_back(std::string_view name, const std::string& text) {
+    const bool is_content = names_read_content(name) || text.find_first_of(" \n\"@=") != std::string::npos;
+    const std::string* secret = is_content ? recorder_.declared_in(text) : nullptr;
+    if (secret == nullptr) return false;
+    std::string rest = text;
+    for (const std::string& given : given_)
+      if (recorder_.declared_in(given) != nullptr) rest = without_text(rest, given);
+    secret = recorder_.declared_in(rest);
+    if (secret == nullptr) return false;
+    if (const Str only(*secret); recorder_.declared_in(without_text(rest, only)) == nullptr)
+      recorder_.add_repetition(text, {&only, 1});
+    return true;
+  }
+
+  static std::string without_text(llvm::StringRef text, std::string_view part) {
+    llvm::SmallVector<llvm::StringRef> rest;
+    text.split(rest, part);
+    return llvm::join(rest, " ");
   }
 
   SecretRecorder& recorder_;
@@ -68,21 +110,19 @@ class ResultMarker {
   bool is_data_;
   const Value& config_;
   std::vector<Str> secrets_;
+  SecretCopies copies_;
+  TextSet kept_;
   TextSet given_;  // the unmarked texts of the configuration
 };
 
 }  // namespace
-
-bool names_read_content(std::string_view attribute) {
-  return attribute == "content" || attribute.ends_with("_base64") || attribute.ends_with("body") ||
-         attribute == "data" || attribute == "result" || attribute.ends_with("value");
-}
 
 Value mark_provider_result(SecretRecorder& recorder, const Program& program, const ResourceInfo& info,
                            const Value& object, const Value& config) {
   if (!any(config.deep_marks()) && !program.text(info.type).starts_with("random_") && info.mode != ResourceMode::Data)
     return object;
   ResultMarker marker(recorder, program, info, config);
+  marker.add_kept_arguments(object);
   std::vector<Value> attributes;
   attributes.reserve(object.length());
   for (size_t i = 0; i < object.length(); ++i) attributes.push_back(marker.attribute(object, i));

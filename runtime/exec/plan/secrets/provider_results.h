@@ -5,9 +5,6 @@
 
 namespace pravo::runtime {
 
-// Whether this attribute of a data source has the content of a file or a page, which this root may have written.
-bool names_read_content(std::string_view attribute);
-
 // `config` has the marks of the second evaluation.
 Value mark_provider_result(SecretRecorder& recorder, const Program& program, const ResourceInfo& info,
                            const Value& object, const Value& config);

@@ -9,6 +9,7 @@
 #include "passes/analysis/secret_sources.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
+#include "runtime/show/text_parts.h"
 
 namespace pravo::runtime {
 
@@ -110,20 +111,27 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
 
 void SecretRecorder::add_declared(const Value& value) {
   if (!needs_declared_ || !any(value.deep_marks())) return;
-  for (const Str& text : secret_texts({&value, 1})) foreign_.add(Value::string(text.view()));
+  for (const Str& text : secret_texts({&value, 1})) foreign_.add(Value::string(text), std::string(text.view()));
 }
 
 Value SecretRecorder::mark_foreign(const Value& value) {
-  foreign_.add(value);
   record(value, true);
   Value marked = value.with_marks(MarkSet::Sensitive);
-  for (const Str& text : secret_texts({&marked, 1})) flow_.foreign.emplace(text.view());
+  for (const Str& text : secret_texts({&marked, 1})) {
+    flow_.foreign.emplace(text.view());
+    foreign_.add(Value::string(text), std::string(text.view()));
+  }
   return marked;
 }
 
 std::vector<Str> SecretRecorder::secrets_in(const Value& value) const {
-  std::vector<Str> out = secret_texts({&value, 1});
-  std::erase_if(out, [&](const Str& text) { return is_public(text); });
+  std::vector<Str> out;
+  for (const Str& text : secret_texts({&value, 1})) {
+    if (is_public(text)) continue;
+    const auto outline = flow_.outlines.find(text.view());
+    const auto parts = outline == flow_.outlines.end() ? std::nullopt : parts_in_outline(text, outline->second);
+    for (const std::string_view part : parts.value_or(std::vector{text.view()})) out.emplace_back(part);
+  }
   std::ranges::stable_sort(out, std::greater(), &Str::size);
   return out;
 }
@@ -138,7 +146,7 @@ void SecretRecorder::add_repetition(const std::string& text, std::span<const Str
     llvm::StringRef(outline).split(rest, secret.view());
     outline = llvm::join(rest, scalar_text(masked(Value::string(secret), true)));
   }
-  if (outline != text && !holds_secret(outline)) add_outline(text, outline);
+  if (outline != text && !repeats_secret(outline, secrets)) add_outline(text, outline);
 }
 
 void SecretRecorder::record(const Value& value, bool is_marked) {

@@ -27,11 +27,12 @@ class SecretRecorder {
   // Nor does it release a copy of the marked parts of this value.
   void add_declared(const Value& value);
   bool has_declared() const { return !foreign_.empty(); }
-  bool holds_declared(std::string_view text) const { return foreign_.find(text) != nullptr; }
+  // One that the text holds; null if there is none.
+  const std::string* declared_in(std::string_view text) const { return foreign_.find(text); }
   bool holds_secret(std::string_view text) const {
     return flow_.secrets.contains(text) || copies_.find(text) != nullptr;
   }
-  // The secret texts of a recorded value, the longest first.
+  // The secrets in a recorded value, without the templates around them, the longest first.
   std::vector<Str> secrets_in(const Value& value) const;
   // A provider has made the text from these secrets. The rest of it may be shown if it spells out all of them.
   void add_repetition(const std::string& text, std::span<const Str> secrets);

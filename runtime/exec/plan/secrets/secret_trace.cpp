@@ -4,6 +4,7 @@
 #include <deque>
 #include <tuple>
 
+#include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
 
 #include "ir/program/walk.h"
@@ -53,8 +54,9 @@ class SecretTrace final : private EffectSource {
     for (const ActionInvocation& invocation : with_.plan.invocations)
       add_config(invocation.address, invocation.config, true);
     for (const OutputInfo& output : interpreter_.root().body().outputs)
-      flow_.configs[address_of(program_, NameKind::Output, output.name)] =
-          recorder_.as_config(evaluate(interpreter_.root(), output.inst));
+      keep_config(address_of(program_, NameKind::Output, output.name), evaluate(interpreter_.root(), output.inst));
+    for (const InstanceChange& change : with_.plan.changes)
+      if (!flow_.has_guesses && change.action != Action::NoOp) add_provisioners(change);
     recorder_.finish();
     name_guesses();
   }
@@ -184,7 +186,23 @@ class SecretTrace final : private EffectSource {
         arguments.push_back(argument_to_publish(config.element(i), planned.find(config.key(i))));
       config = with_elements(config, std::move(arguments));
     }
-    flow_.configs.try_emplace(address.to_string(), recorder_.as_config(config));
+    keep_config(address.to_string(), config);
+  }
+
+  void keep_config(const std::string& address, const Value& config) {
+    if (flow_.configs.try_emplace(address, recorder_.as_config(config)).second && any(config.deep_marks()))
+      flow_.received.emplace(address, recorder_.secrets_in(config));
+  }
+
+  // A command may transform a secret in ways that no filter knows.
+  void add_provisioners(const InstanceChange& change) {
+    const ValueRef at = find_in_walk(interpreter_, with_.graph, change.address).instance;
+    if (at.module == nullptr) return;
+    for (const ProvisionerInfo& provisioner : at.module->body().resources[at.instruction().payload].provisioners) {
+      const Value config = evaluate(*at.module, provisioner.config, at.row);
+      if (config.is_known() && any(config.deep_marks()))
+        flow_.provisioners.insert(fmt::format("{} {}", change.address.to_string(), provisioner.config.index));
+    }
   }
 
   // Only those that reach a change have hidden something.

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "passes/analysis/secret_sources.h"
-#include "runtime/exec/plan/secrets/provider_results.h"
 #include "runtime/exec/plan/secrets/remote_secrets.h"
 
 namespace pravo::runtime {
@@ -22,7 +21,7 @@ class LostMarkSearch {
           if (row.value.kind() == ValueKind::Object && loses_mark(module.body(), module.body().resources[r], row))
             return true;
     }
-    return has_marks_ && reads_content_;
+    return has_marks_ && has_reads_;
   }
 
  private:
@@ -30,7 +29,7 @@ class LostMarkSearch {
     if (info.mode == ResourceMode::Ephemeral) return false;
     const bool is_data = info.mode == ResourceMode::Data;
     if (is_data && with_.walk.reads_other_state(info)) return may_read_declared_output(with_, row.value);
-    reads_content_ = reads_content_ || (is_data && std::ranges::any_of(row.value.keys().all(), names_read_content));
+    has_reads_ |= is_data;
     if (!any(row.value.deep_marks())) return false;
     has_marks_ = true;
     if (!is_read(body, info)) return row.changed && repeats_own_secret(row.value);
@@ -50,7 +49,7 @@ class LostMarkSearch {
   const PlanParts& with_;
   std::map<const ModuleBody*, std::vector<bool>> used_;  // by instruction
   bool has_marks_ = false;
-  bool reads_content_ = false;
+  bool has_reads_ = false;
 };
 
 }  // namespace
