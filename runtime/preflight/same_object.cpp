@@ -29,13 +29,23 @@ bool has_differing_text(const Value& a, const Value& b) {
   return false;
 }
 
-// `kubernetes_secret_v1` manages what `kubernetes_secret` does.
-llvm::StringRef without_first_version(llvm::StringRef type) {
-  type.consume_back("_v1");
-  return type;
+}  // namespace
+
+std::string_view without_first_version(std::string_view type) {
+  llvm::StringRef rest(type);
+  rest.consume_back("_v1");
+  return rest;
 }
 
-}  // namespace
+ObjectKeys keys_of_name(const std::string& text) {
+  const auto [located, provider] = llvm::StringRef(text).rsplit(" of ");
+  const auto [claim, location] = located.rsplit(" in \"");
+  ObjectKeys out;
+  out.provider = provider;
+  out.claim = comparable_name(claim.str());
+  out.location = location;
+  return out;
+}
 
 ObjectIdentifier::ObjectIdentifier(const PreflightSettings* settings, provider::Registry& providers)
     : book_(or_no_rules(settings)), providers_(providers) {}

@@ -30,6 +30,11 @@ Sameness sameness(const ObjectKeys& a, const ObjectKeys& b);
 // Whether both have a name, and not the same one.
 bool have_other_names(const ObjectKeys& a, const ObjectKeys& b);
 
+// `kubernetes_secret_v1` manages what `kubernetes_secret` does.
+std::string_view without_first_version(std::string_view type);
+// Of a name_text(), as journals have it.
+ObjectKeys keys_of_name(const std::string& text);
+
 class ObjectIdentifier {
  public:
   // Without settings, names are only conventional or derived from identities.

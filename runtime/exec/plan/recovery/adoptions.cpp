@@ -12,6 +12,7 @@
 #include "runtime/exec/core/intents.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/preflight/recorded_claims.h"
+#include "runtime/preflight/same_object.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::runtime {
@@ -66,11 +67,20 @@ void Adoptions::find_names_in_state() {
     const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(resource.provider);
     return config ? rules_of(config->provider, resource.address.type) : nullptr;
   };
+  std::multimap<std::string, std::pair<preflight::ObjectKeys, size_t>> lost;  // by claim
+  for (const auto& [name, indices] : by_name_) {
+    const preflight::ObjectKeys keys = preflight::keys_of_name(name);
+    for (const size_t index : indices) lost.emplace(keys.claim, std::pair(keys, index));
+  }
   for (const preflight::RecordedClaim& held : preflight::recorded_claims(walk_.plan.prior, rules_of_record)) {
-    const auto found = by_name_.find(preflight::comparable_name(held.text));
-    if (found == by_name_.end()) continue;
-    for (const size_t index : found->second) {
+    const preflight::ObjectKeys keys = preflight::keys_of_name(held.text);
+    for (auto [at, end] = lost.equal_range(keys.claim); at != end; ++at) {
+      const auto& [created, index] = at->second;
       UnconfirmedCreate& create = creates_[index];
+      // The provider may have computed the location. An object at another address may have chosen its own.
+      if (sameness(created, keys) != preflight::Sameness::Certain ||
+          (created.location != keys.location && create.address != held.address.to_string()))
+        continue;
       create.status = Status::Unfinished;
       create.address = create.instance.emplace(held.address).to_string();
       create.reasons.clear();
