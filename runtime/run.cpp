@@ -22,6 +22,7 @@
 #include "runtime/exec/apply/name_handovers.h"
 #include "runtime/exec/guards/guards.h"
 #include "runtime/exec/guards/renames.h"
+#include "runtime/exec/guards/strict_preflight.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/exec/plan/staging/pending_replacements.h"
@@ -299,11 +300,12 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   Plan& plan = *result.plan;
   Diagnostics found;
   result.interrupted = !walk_in_stages(context, providers, options, needed, std::move(prior), plan, found);
-  plan.review.renames = find_renames({plan, context, options, providers, {}, found});
+  const std::vector<Rename> renames = find_renames({plan, context, options, providers, {}, found});
+  record_renames(renames, plan.review);
   if (!result.interrupted && !found.has_errors()) {
     const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
     report_late_handovers(plan, context, handovers, found);
-    found.append(run_guards({plan, context, options, providers, handovers, found}));
+    found.append(run_guards({plan, context, options, providers, handovers, found, renames}));
     if (options.is_strict) fail_preflight_warnings(options, plan, found);
     for (const Diagnostic& d : found.all())
       if (d.kind == diag::ProtectedDestroy.kind) plan.review.protected_destroys.push_back(d.address);

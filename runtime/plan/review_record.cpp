@@ -100,7 +100,9 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
   append_texts_if_any(out, "guesses", redactions.guesses);
   if (!record.renames.empty())
     append_review_list(out, "renames", record.renames, [&](const auto& entry) {
-      out += format_text_fields({{"from", entry.first}, {"to", entry.second}});
+      out += format_text_fields({{"from", entry.first},
+                                 {"to", entry.second},
+                                 {"evidence", record.proved_renames.contains(entry.first) ? "proof" : "resemblance"}});
     });
   if (!record.protected_destroys.empty())
     append_review_list(out, "protected_destroys", record.protected_destroys,
@@ -150,6 +152,7 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
       read_elements(reader, [&] {
         auto one = read_review_texts(reader);
         record.renames.emplace(one["from"], one["to"]);
+        if (one["evidence"] == "proof") record.proved_renames.insert(one["from"]);
       });
     } else if (key == "protected_destroys") {
       read_elements(reader, [&] { record.protected_destroys.push_back(read_text(reader)); });

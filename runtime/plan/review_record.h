@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -53,6 +54,7 @@ struct ReviewRecord {
   bool is_strict = false;
   std::vector<std::string> protected_destroys;  // addresses, which every view puts first
   std::map<std::string, std::string> renames;   // from a destroy to the create of the same object
+  std::set<std::string> proved_renames;         // their destroys; the others are resemblances
 
   std::string hidden_of_object(const std::string& address) const;
   std::string hidden_of_output(const std::string& name) const;

@@ -96,9 +96,11 @@ class MoveChooser {
     if (keeps(*pair.first) || slot_of(*pair.second).is_recorded) return std::nullopt;
     for (const auto& [move, separator] :
          traits_of(plan_.addresses()).path_addresses ? group_moves(pair, plan_.addresses()) : block_moves(pair))
-      if (take_whole(move.from + separator, move.to + separator)) return move;
+      if (take_whole(move.from + separator, move.to + separator))
+        return LikelyMove{move.from, move.to, is_proved_below(move.from + separator)};
     kept_.insert(pair.first);
-    return LikelyMove{pair.first->address.to_string(), pair.second->address.to_string()};
+    const std::string from = pair.first->address.to_string();
+    return LikelyMove{from, pair.second->address.to_string(), plan_.review.proved_renames.contains(from)};
   }
 
   bool keeps(const InstanceChange& destroy) const { return kept_.contains(&destroy); }
@@ -111,6 +113,12 @@ class MoveChooser {
   };
 
   Slot& slot_of(const InstanceChange& change) { return slots_[change.address.to_string()]; }
+
+  bool is_proved_below(const std::string& from) const {
+    for (auto at = slots_.lower_bound(from); at != slots_.end() && at->first.starts_with(from); ++at)
+      if (kept_.contains(at->second.change) && !plan_.review.proved_renames.contains(at->first)) return false;
+    return true;
+  }
 
   // Within a move that another object supports, an object may lack a name, or have been edited under the same name.
   static bool may_become(const InstanceChange& destroy, const InstanceChange& create) {
@@ -162,6 +170,12 @@ LikelyMoves likely_moves(const Plan& plan) {
     if (change.action == Action::Delete && change.deposed.empty() && !chooser.keeps(change))
       out.left_out.push_back(change.address.to_string());
   return out;
+}
+
+std::string move_caveat(const Plan& plan, const LikelyMove& move) {
+  if (move.is_proved) return {};
+  return std::string(traits_of(plan.addresses()).values == ValueSyntax::Terraform ? "#" : "//") +
+         " Not proved: leave this out for another object or a rotation.\n";
 }
 
 std::string move_text(const Plan& plan, const LikelyMove& move) {

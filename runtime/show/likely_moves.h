@@ -12,6 +12,7 @@ namespace pravo::runtime {
 struct LikelyMove {
   std::string from;
   std::string to;
+  bool is_proved = false;  // for each object that it moves
 };
 
 struct LikelyMoves {
@@ -21,6 +22,8 @@ struct LikelyMoves {
 
 // An object that nothing identifies moves only with its module or resource.
 LikelyMoves likely_moves(const Plan& plan);
+// A comment line for a move that is not proved; else empty.
+std::string move_caveat(const Plan& plan, const LikelyMove& move);
 // The `moved` block, or the `$from` field, without a final line break.
 std::string move_text(const Plan& plan, const LikelyMove& move);
 

@@ -3,6 +3,7 @@
 
 #include <llvm/ADT/STLExtras.h>
 
+#include "ir/diagnostics/guards.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/json_parts.h"
 #include "runtime/show/show.h"
@@ -267,6 +268,23 @@ void write_variables(JsonWriter& w, const Plan& plan) {
   w.close('}');
 }
 
+void write_losses(JsonWriter& w, const Plan& plan) {
+  if (std::ranges::none_of(plan.review.findings, diag::reports_loss, &PlanFinding::id)) return;
+  w.key("safeguards");
+  w.open('[');
+  for (const PlanFinding& finding : plan.review.findings) {
+    if (!diag::reports_loss(finding.id)) continue;
+    w.open('{');
+    w.member("code", finding.id);
+    w.member("severity", finding.severity == Severity::Error ? "error" : "warning");
+    w.member("address", finding.address);
+    w.member("message", finding.message);
+    w.member("help", finding.help);
+    w.close('}');
+  }
+  w.close(']');
+}
+
 }  // namespace
 
 std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSources& sources,
@@ -322,6 +340,7 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
     w.key("checks");
     write_checks(w, plan.checks, plan.addresses());
   }
+  write_losses(w, plan);
   if (!plan.preflight.empty()) {
     w.key("preflight");
     w.raw(plan.preflight.json());

@@ -278,7 +278,7 @@ std::string render_likely_moves(const Plan& plan) {
   const auto [moves, left_out] = likely_moves(plan);
   if (moves.empty()) return {};
   std::string out = "Some objects that are destroyed look like ones that are created. If they are the same, add:\n\n";
-  for (const LikelyMove& move : moves) out += visible(move_text(plan, move)) + '\n';
+  for (const LikelyMove& move : moves) out += move_caveat(plan, move) + visible(move_text(plan, move)) + '\n';
   if (moves.size() > 1) out += "\n`pravoc plan -generate-moves-out=FILE` writes these to a file.\n";
   if (!left_out.empty()) out += "\nNothing identifies a new address for these, so they would still be destroyed:\n";
   for (const std::string& address : left_out) out += "  " + visible_line(address) + '\n';

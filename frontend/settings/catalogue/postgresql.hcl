@@ -15,12 +15,12 @@ must_not_exist "postgresql_database" {
   noun    = "database"
 }
 
-# The create adopts the schema, and changes its owner.
+# The create adopts the schema, and changes its owner. Every database has `public`, so that is meant.
 must_not_exist "postgresql_schema" {
   targets   = ["postgresql_schema.name"]
   noun      = "schema"
   severity  = "warning"
-  when      = new.database != null && !strcontains("${coalesce(new.database, "-")}${value}", ".")
+  when      = value != "public" && new.database != null && !strcontains("${coalesce(new.database, "-")}${value}", ".")
   import_id = "${new.database}.${value}"
 }
 

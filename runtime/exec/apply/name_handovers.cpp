@@ -184,6 +184,7 @@ void report_late_handovers(Plan& plan, const RunContext& context, std::span<cons
     if (std::ranges::none_of(diags.all(), is_about_it))
       diags.emit(graph.info(graph.find(taker.resource.static_text())).range, diag::AlreadyExists, subject)
           .address(address)
+          .subject(std::string(late->rule))
           .note({}, fmt::format("`{}` gives up the name in this run, but {}", holder.address.to_string(),
                                 handover_obstacle(plan, *late)))
           .help(holder.address == taker ? "choose another name, or remove `create_before_destroy`"

@@ -112,6 +112,8 @@ struct PlanOptions {
   std::optional<TargetAddress> explained;   // for Plan::explanations
   std::string explained_output;             // its address
   bool is_strict = false;
+  // Whether the block had `prevent_destroy` in the revision that a change starts from; may be empty.
+  std::function<bool(const ResourceAddress&)> is_protected_in_base;
   bool allows_deferral = false;
   bool withholds_reads = false;       // from a provider whose configuration waits for a planned change
   UpstreamRoots* upstream = nullptr;  // in a plan of several roots, which is never applied

@@ -10,6 +10,19 @@
 
 namespace pravo::runtime {
 
+// A destroy and a create that a move would join.
+struct Rename {
+  enum class Evidence : uint8_t {
+    Proof,
+    Resemblance,
+    Ambiguous,  // another destroy or create fits as well, so no move is proposed
+  };
+
+  const InstanceChange* destroy;
+  const InstanceChange* create;
+  Evidence evidence;
+};
+
 struct FinishedPlan {
   const Plan& plan;
   const RunContext& context;
@@ -17,6 +30,7 @@ struct FinishedPlan {
   provider::Registry& providers;  // only for their schemas
   std::span<const NameHandover> handovers;
   const Diagnostics& of_walk;
+  std::span<const Rename> renames{};
   const passes::DependencyGraph& graph = context.order->graph;
 
   preflight::ObjectIdentifier identifier() const { return {context.preflight, providers}; }
@@ -24,6 +38,13 @@ struct FinishedPlan {
   SourceRange range_of(const InstanceChange& change) const {
     const NodeIndex block = declared_block(graph, change.address.resource);
     return block == kNoNode ? SourceRange() : graph.info(block).range;
+  }
+  // The block of the create that looks like the destroyed object; kNoNode if there is none.
+  NodeIndex successor_of(const InstanceChange& destroy) const {
+    if (plan.review.renames.empty()) return kNoNode;
+    const auto found = plan.review.renames.find(destroy.address.to_string());
+    const auto to = found == plan.review.renames.end() ? std::nullopt : plan.addresses().parse_instance(found->second);
+    return to ? graph.find_or_match(to->resource.static_text(), "") : kNoNode;
   }
 };
 

@@ -8,7 +8,4 @@ namespace pravo::runtime {
 // For a plan whose walk has found no error.
 Diagnostics run_guards(const FinishedPlan& with);
 
-// For `-strict`. A check that the apply repeats, or that could not be made, stays a warning.
-void fail_preflight_warnings(const PlanOptions& options, Plan& plan, Diagnostics& diags);
-
 }  // namespace pravo::runtime

@@ -4,6 +4,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/guards/renames.h"
+#include "runtime/exec/guards/verdicts.h"
 #include "runtime/testing/plan_fixture.h"
 
 namespace pravo::runtime {
@@ -16,9 +17,12 @@ using Rows = std::vector<testing::ChangeRow>;
 struct Guarded : testing::PlanFixture {
   using PlanFixture::PlanFixture;
   std::string findings() {
-    const FinishedPlan with{plan, context, options, providers, {}, of_walk};
-    plan.review.renames = find_renames(with);
-    return summary(run_guards(with));
+    const std::vector<Rename> renames = find_renames(finished());
+    record_renames(renames, plan.review);
+    return summary(run_guards(finished(renames)));
+  }
+  FinishedPlan finished(std::span<const Rename> renames = {}) {
+    return {plan, context, options, providers, {}, of_walk, renames};
   }
   Diagnostics of_walk;
 };
@@ -66,6 +70,36 @@ TEST_CASE("strict makes likely harm an error, unless its destroy is allowed") {
     t.options.allowed_destroys = {TargetAddress::parse(allowed, t.plan.addresses()).value_or(TargetAddress())};
     const std::string expected = findings;
     CHECK(t.findings() == expected);
+  }
+}
+
+TEST_CASE("a plan objects to the destroys of another, but a name or an id is no proof there") {
+  const std::vector<std::pair<testing::ChangeRow, size_t>> table = {
+      {{NoOp, "t.a", "id=1 name=x", "id=1 name=x", "import"}, 1},
+      {{NoOp, "t.a", "id=2 name=y", "id=2 name=y", "import"}, 0},
+      {{Create, "t.a", "", "id=? name=x"}, 1},
+      {{Create, "t.a", "", "id=? name=y"}, 0}};
+  for (const auto& row : table) {
+    Guarded giver({{Delete, "t.old", "id=1 name=x"}});
+    Guarded taker({row.first});
+    const std::vector<FinishedPlan> plans{giver.finished(), taker.finished()};
+    const std::vector<Verdict> verdicts = judge_destroys(plans);
+    REQUIRE(verdicts.size() == 1);
+    CHECK(verdicts[0].objections.size() == row.second);
+    for (const Objection& objection : verdicts[0].objections)
+      CHECK((objection.plan == &plans[1] && !objection.is_proved));
+  }
+}
+
+TEST_CASE("a name counts only within a parent that is renamed too") {
+  for (const std::string name : {"north", "south"}) {
+    Guarded t({{Delete, "u.old", "id=1 name=north"},
+               {Create, "u.new", "", "id=? name=" + name},
+               {Delete, "t.old", "id=2 name=x parent=1"},
+               {Create, "t.a", "", "id=? name=x parent=?"}});
+    t.findings();
+    CHECK(t.plan.review.renames.contains("t.old") == (name == "north"));
+    CHECK(t.plan.review.proved_renames.empty());
   }
 }
 

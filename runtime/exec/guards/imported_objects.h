@@ -1,11 +1,11 @@
 // Imports that harm their objects.
 #pragma once
 
-#include "runtime/exec/guards/finished_plan.h"
+#include "runtime/exec/guards/verdicts.h"
 
 namespace pravo::runtime {
 
-void refuse_destroyed_imports(const FinishedPlan& with, Diagnostics& diags);
-void report_changed_imports(const FinishedPlan& with, Diagnostics& diags);
+void object_for_imports(const FinishedPlan& with, std::span<Verdict> verdicts);
+void report_renamed_imports(const FinishedPlan& with, Diagnostics& diags);
 
 }  // namespace pravo::runtime

@@ -1,7 +1,6 @@
 #include "runtime/exec/guards/lost_addresses.h"
 
 #include <algorithm>
-#include <set>
 
 #include <fmt/format.h>
 
@@ -21,11 +20,11 @@ void report_forgotten(const FinishedPlan& with, Diagnostics& diags) {
 }
 
 // Modules do not move by themselves when `count` comes or goes, as resources do. Nobody should lose them unawares.
-void report_module_keys(const FinishedPlan& with, Diagnostics& diags) {
+void object_for_module_keys(const FinishedPlan& with, std::span<Verdict> verdicts) {
   const StaticModules& modules = with.context.order->modules;
-  std::set<std::pair<std::string, std::string>> told;
-  for (const InstanceChange& change : with.plan.changes) {
-    if (change.reason != ActionReason::DeleteBecauseNoModule || with.options.allows_destroy(change.address)) continue;
+  for (Verdict& verdict : verdicts) {
+    const InstanceChange& change = *verdict.destroy;
+    if (change.reason != ActionReason::DeleteBecauseNoModule) continue;
     ModulePath before;
     uint32_t module = 0;
     for (const ModulePath::Step& step : change.address.resource.module->steps()) {
@@ -39,7 +38,10 @@ void report_module_keys(const FinishedPlan& with, Diagnostics& diags) {
       if (gets_key || loses_key) {
         std::string now = before.child(step.name, gets_key ? InstanceKey::at(0) : InstanceKey::none()).text();
         std::string old = before.child(step.name, step.key).text();
-        if (told.emplace(old, now).second) diags.emit(call->range, diag::ModuleKeyChanged, old, now).address(old);
+        verdict.objections.push_back({.kind = Objection::Kind::ModuleKey,
+                                      .range = call->range,
+                                      .address = std::move(now),
+                                      .old_module = std::move(old)});
         break;
       }
       before = before.child(step.name, step.key);

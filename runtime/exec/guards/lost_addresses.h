@@ -1,11 +1,11 @@
 // Objects that leave the state because no block has their address.
 #pragma once
 
-#include "runtime/exec/guards/finished_plan.h"
+#include "runtime/exec/guards/verdicts.h"
 
 namespace pravo::runtime {
 
 void report_forgotten(const FinishedPlan& with, Diagnostics& diags);
-void report_module_keys(const FinishedPlan& with, Diagnostics& diags);
+void object_for_module_keys(const FinishedPlan& with, std::span<Verdict> verdicts);
 
 }  // namespace pravo::runtime

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <deque>
+#include <functional>
 #include <set>
 
 #include <llvm/ADT/STLExtras.h>
 #include <llvm/ADT/StringExtras.h>
 
+#include "runtime/plan/object_name.h"
 #include "runtime/plan/rename.h"
+#include "runtime/plan/secret_flow.h"
 
 namespace pravo::runtime {
 
@@ -40,19 +43,7 @@ bool have_parallel_keys(const Ends& pair, const Ends& other) {
   return before == after || (before == instance_keys(*other.first) && after == instance_keys(*other.second));
 }
 
-std::vector<std::string_view> required_texts(const preflight::ObjectKeys& keys) {
-  std::vector<std::string_view> out;
-  if (keys.schema == nullptr || !keys.is_remote) return out;
-  for (const SchemaAttribute& attribute : keys.schema->attributes) {
-    const Value* part = attribute.required ? keys.value.find(attribute.name) : nullptr;
-    if (part != nullptr && part->is_unknown()) return {};
-    if (part != nullptr && part->kind() == ValueKind::String && !part->as_string().empty())
-      out.push_back(part->as_string());
-  }
-  return out;
-}
-
-// As that of a grant or an attachment is. A volume has required arguments too, but they do not identify it.
+// Whether the id contains a required argument, as a grant's does. Those of a volume do not identify it.
 bool has_id_from_arguments(const End& old) {
   return std::ranges::any_of(required_texts(old.keys),
                              [&](std::string_view text) { return old.keys.id.find(text) != std::string::npos; });
@@ -69,6 +60,46 @@ bool fills_same_argument(const End& old, const Ends& user) {
       return true;
   }
   return false;
+}
+
+// Whether an argument of the user held a value of the old object, and will get one that is still unknown.
+bool loses_value_of(const End& old, const End& user) {
+  std::vector<Str> values;
+  for (size_t i = 0; old.keys.schema != nullptr && i < old.keys.value.length(); ++i)
+    if (const SchemaAttribute* attribute = old.keys.schema->attribute(old.keys.value.key(i));
+        attribute != nullptr && attribute->computed && !attribute->optional &&
+        old.keys.value.element(i).kind() == ValueKind::String)
+      values.push_back(old.keys.value.element(i).as_str());
+  bool has_held = false;
+  const Value& before = user.keys.value;
+  for (size_t i = 0; before.is_compound() && i < before.length(); ++i)
+    if (const Value* after = user.change->after.find(before.key(i)); after != nullptr && !after->is_wholly_known())
+      before.element(i).walk([&](std::span<const PathStep>, const Value& part) {
+        // The id of a `random_password` is "none".
+        const std::string text = scalar_text(part);
+        has_held |=
+            repeats_secret(text, values) || std::ranges::any_of(values, [&](const Str& value) {
+              return value.size() == 4 && value.view() != "none" && text.find(value.view()) != std::string::npos;
+            });
+        return !has_held;
+      });
+  return has_held;
+}
+
+// A password, a key or a suffix: it exists only in the state, and a create gives another one.
+bool is_generated(const End& end) {
+  return !end.keys.is_remote && end.keys.type != "terraform_data" && end.keys.type != "null_resource";
+}
+
+// By which other objects refer to it.
+std::set<std::string_view> handles_of(const Value& object, std::string_view name) {
+  std::set<std::string_view> out{name};
+  for (const std::string_view attribute : {"id", "arn", "accessor"})
+    if (const Value* text = object.is_compound() ? object.find(attribute) : nullptr;
+        text != nullptr && text->kind() == ValueKind::String)
+      out.insert(text->as_string());
+  out.erase("");
+  return out;
 }
 
 using Words = std::multiset<std::string>;
@@ -102,32 +133,74 @@ class RenameSearch {
           {&change, change.action == Action::Create ? identifier.after(change) : identifier.before(change)});
       if (is_kept_by_move) add_anchor({&ends_.back(), &ends_.back()});
     }
+    const bool has_generated = std::ranges::any_of(ends_, is_generated);
+    for (const InstanceChange& change : with.plan.changes) {
+      if (change.action == Action::Delete || change.action == Action::NoOp) {
+        for (const std::string_view text : handles_of(change.before, own_name(change.before)))
+          held_.emplace(text, &change);
+      } else if (has_generated && (change.action == Action::Update || is_replace(change.action))) {
+        const End& user = staying_.emplace_back(End{&change, identifier.before(change)});
+        if (!have_other_names(user.keys, identifier.after(change))) add_user({&user, &user}, staying_users_);
+      }
+    }
   }
 
-  std::map<std::string, std::string> find() {
-    pair_by([](const End& end) { return end.keys.claim; },
-            [](const End& old, const End& create) { return sameness(old.keys, create.keys) == Sameness::Certain; });
-    pair_by([](const End& end) { return end.keys.name; }, fits);
-    pair_by([](const End& end) { return fmt::format("{}", fmt::join(required_texts(end.keys), "\n")); },
-            [](const End& old, const End& create) { return has_id_from_arguments(old) && fits(old, create); });
+  std::vector<Rename> find() {
+    const auto is_same = [](const End& old, const End& create) {
+      return sameness(old.keys, create.keys) == Sameness::Certain;
+    };
+    pair_by([](const End& end) { return end.keys.claim.empty() ? "" : end.keys.claim + end.keys.location; }, is_same);
+    for (Rename& rename : found_) rename.evidence = Rename::Evidence::Proof;
+    // One of the two lies where its provider says, which may be elsewhere.
+    pair_by([](const End& end) { return end.keys.claim; }, is_same);
+    const auto name_of = [](const End& end) { return end.keys.name; };
     const auto is_linked = [this](const End& old, const End& create) {
       return can_move(*old.change) && fits(old, create) &&
-             (has_same_parent({&old, &create}) || has_same_user({&old, &create}));
+             (has_same_parent({&old, &create}) || has_same_user({&old, &create}) || has_switched_user({&old, &create}));
     };
+    // A pair may be the parent or the user of the next.
     for (size_t known = SIZE_MAX; known != found_.size();) {
       known = found_.size();
+      pair_by(name_of, std::bind_front(&RenameSearch::fits, this));
+      pair_by([](const End& end) { return fmt::format("{}", fmt::join(required_texts(end.keys), "\n")); },
+              [this](const End& old, const End& create) { return has_id_from_arguments(old) && fits(old, create); });
       pair_by([](const End& end) { return end.change->action == Action::NoOp ? "" : end.keys.type; }, is_linked);
       pair_by([](const End& end) { return end.resource().name; }, is_linked);
       if (known == found_.size()) pair_like_siblings();
+      if (known == found_.size())
+        pair_by(name_of, [this](const End& old, const End& create) {
+          return old.keys.is_remote && may_be_same(old, create) && has_same_texts(old.keys, create.keys);
+        });
     }
+    for (const auto& [old, create] : switched_)
+      if (!old->is_paired && !create->is_paired)
+        found_.push_back({old->change, create->change, Rename::Evidence::Ambiguous});
     return std::move(found_);
   }
 
  private:
   using Matches = llvm::function_ref<bool(const End&, const End&)>;
 
-  static bool fits(const End& old, const End& create) {
-    return sameness(old.keys, create.keys) != Sameness::Different && fits_plan(old.keys.value, create.keys.value);
+  bool fits(const End& old, const End& create) const {
+    return fits_plan(old.keys.value, create.keys.value) && may_be_same(old, create);
+  }
+
+  // A name counts only within one parent. If an argument has named an object that is not renamed, and is now unknown,
+  // it will name another one.
+  bool may_be_same(const End& old, const End& create) const {
+    if (sameness(old.keys, create.keys) == Sameness::Different) return false;
+    if (old.keys.schema == nullptr || !old.keys.is_remote) return true;
+    return std::ranges::none_of(old.keys.schema->attributes, [&](const SchemaAttribute& attribute) {
+      const Value* before = old.keys.value.find(attribute.name);
+      const Value* after = create.keys.value.find(attribute.name);
+      if (attribute.computed || before == nullptr || after == nullptr || before->kind() != ValueKind::String ||
+          !after->is_unknown() || parents_.contains(before->as_string()))
+        return false;
+      const auto [first, last] = held_.equal_range(before->as_string());
+      return std::any_of(first, last, [&](const auto& holder) {
+        return holder.second != old.change && holder.second->provider == old.change->provider;
+      });
+    });
   }
 
   // Within the groups of one key, unless that is empty.
@@ -155,7 +228,7 @@ class RenameSearch {
             if (end.change->action != Action::Create) words.insert(added.begin(), added.end());
             return llvm::join(words, " ");
           },
-          fits);
+          std::bind_front(&RenameSearch::fits, this));
   }
 
   // An object that stays and matches too shows that the key identifies nothing.
@@ -174,7 +247,7 @@ class RenameSearch {
     for (const auto& [old, create] : pairs) {
       if (!can_move(*old->change) || counts[old] > 1 || counts[create] > 1) continue;
       old->is_paired = create->is_paired = true;
-      found_.emplace(old->change->address.to_string(), create->change->address.to_string());
+      found_.push_back({old->change, create->change, Rename::Evidence::Resemblance});
       add_anchor({old, create});
       Words dropped = without(words_of(*old), words_of(*create));
       if (dropped.empty()) added_words_.insert(without(words_of(*create), words_of(*old)));
@@ -184,13 +257,14 @@ class RenameSearch {
 
   void add_anchor(const Ends& pair) {
     const preflight::ObjectKeys& keys = pair.first->keys;
-    const Value* arn = keys.value.is_compound() ? keys.value.find("arn") : nullptr;
-    for (const std::string_view text : std::set<std::string_view>{
-             keys.id, keys.name, arn != nullptr && arn->kind() == ValueKind::String ? arn->as_string() : ""})
-      if (!text.empty()) parents_.emplace(text, pair);
+    for (const std::string_view text : handles_of(keys.value, keys.name)) parents_.emplace(text, pair);
+    add_user(pair, users_);
+  }
+
+  void add_user(const Ends& pair, std::multimap<std::string_view, Ends>& users) const {
     if (const InstanceObject* record = prior_object(with_.plan, *pair.first->change);
         record != nullptr && record->dependencies)
-      for (const Str& dependency : *record->dependencies) users_.emplace(dependency.view(), pair);
+      for (const Str& dependency : *record->dependencies) users.emplace(dependency.view(), pair);
   }
 
   bool depends_on(const End& user, const End& used) {
@@ -229,9 +303,29 @@ class RenameSearch {
     return has_one;
   }
 
+  // An object that keeps its address held the old value, and takes the new one in its place.
+  bool has_switched_user(const Ends& pair) {
+    if (!is_generated(*pair.first)) return false;
+    // Under other keys, one tenant may have left a shared document and another joined it.
+    const auto before = instance_keys(*pair.first);
+    const auto after = instance_keys(*pair.second);
+    if (before != after && std::ranges::equal(before, after, {}, &InstanceKey::kind, &InstanceKey::kind)) return false;
+    const auto [first, last] = staying_users_.equal_range(pair.first->resource().static_text());
+    const bool has_one = std::any_of(first, last, [&](const auto& entry) {
+      const End& user = *entry.second.first;
+      return depends_on(user, *pair.second) && loses_value_of(*pair.first, user);
+    });
+    if (has_one) switched_.push_back(pair);
+    return has_one;
+  }
+
   const FinishedPlan& with_;
   std::deque<End> ends_;
-  std::map<std::string, std::string> found_;
+  std::deque<End> staying_;                                      // changed at their addresses
+  std::multimap<std::string_view, Ends> staying_users_;          // by recorded dependency
+  std::multimap<std::string_view, const InstanceChange*> held_;  // deleted and unchanged objects, by handles_of()
+  std::vector<Ends> switched_;
+  std::vector<Rename> found_;
   std::set<Words> added_words_;  // by renames that drop none, and not yet tried
   Words dropped_words_;
   // Of those, and of the objects that `moved` blocks keep.
@@ -242,7 +336,47 @@ class RenameSearch {
 
 }  // namespace
 
-std::map<std::string, std::string> find_renames(const FinishedPlan& with) {
+std::vector<std::string_view> required_texts(const preflight::ObjectKeys& keys) {
+  std::vector<std::string_view> out;
+  if (keys.schema == nullptr || !keys.is_remote) return out;
+  for (const SchemaAttribute& attribute : keys.schema->attributes) {
+    const Value* part = attribute.required ? keys.value.find(attribute.name) : nullptr;
+    if (part != nullptr && part->is_unknown()) return {};
+    if (part != nullptr && part->kind() == ValueKind::String && !part->as_string().empty())
+      out.push_back(part->as_string());
+  }
+  return out;
+}
+
+bool has_same_texts(const preflight::ObjectKeys& old, const preflight::ObjectKeys& planned) {
+  const auto agree = [](const Value& a, const Value& b) {
+    for (size_t i = 0; a.is_compound() && b.is_compound() && i < a.length(); ++i) {
+      const std::string_view name = a.key(i);
+      const Value* other = b.find(name);
+      if (other == nullptr || name == "description" || name == "comment" || name.ends_with("version")) continue;
+      if (a.element(i).kind() == ValueKind::String && !fits_plan(a.element(i), *other)) return false;
+    }
+    return true;
+  };
+  const auto metadata = [](const Value& object) {
+    const Value* list = object.is_compound() ? object.find("metadata") : nullptr;
+    const bool is_block = list != nullptr && list->kind() == ValueKind::List && list->length() == 1 &&
+                          list->element(0).kind() == ValueKind::Object;
+    return is_block ? list->element(0) : Value();
+  };
+  return agree(old.value, planned.value) && agree(metadata(old.value), metadata(planned.value));
+}
+
+void record_renames(std::span<const Rename> renames, ReviewRecord& review) {
+  for (const Rename& rename : renames) {
+    const std::string from = rename.destroy->address.to_string();
+    if (rename.evidence != Rename::Evidence::Ambiguous)
+      review.renames.emplace(from, rename.create->address.to_string());
+    if (rename.evidence == Rename::Evidence::Proof) review.proved_renames.insert(from);
+  }
+}
+
+std::vector<Rename> find_renames(const FinishedPlan& with) {
   const auto& changes = with.plan.changes;
   if (std::ranges::none_of(changes, can_move) ||
       std::ranges::count(changes, Action::Create, &InstanceChange::action) == 0)

@@ -1,12 +1,11 @@
 #include "runtime/exec/guards/unmatched_moves.h"
 
 #include <algorithm>
+#include <map>
 
-#include "ir/diagnostics/guards.h"
 #include "ir/program/language_traits.h"
 #include "passes/order/statement.h"
 #include "runtime/plan/rename.h"
-#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -36,17 +35,28 @@ const InstanceChange* missed_source(const Changes& creates, const Changes& destr
   return nullptr;
 }
 
+// Of what exists only in the state, only a secret is a loss.
+bool is_replaced_after_move(const Verdict& verdict) {
+  return verdict.destroy->has_moved() && verdict.destroy->reason == ActionReason::ReplaceBecauseCannotUpdate &&
+         (verdict.keys.is_remote ||
+          (verdict.keys.type != "terraform_data" && any(verdict.destroy->before.deep_marks())));
+}
+
 }  // namespace
 
-void report_unmatched_moves(const FinishedPlan& with, Diagnostics& diags) {
+void object_for_moves(const FinishedPlan& with, std::span<Verdict> verdicts) {
   if (with.plan.mode != PlanMode::Normal || with.context.refactorings == nullptr) return;
-  const auto is_lost = [&](const InstanceChange* change) {
-    return change->action == Action::Delete && !with.options.allows_destroy(change->address);
-  };
+  std::map<const InstanceChange*, Verdict*> verdict_of;
   Changes destroys;
-  for (const InstanceChange& change : with.plan.changes)
-    if (is_lost(&change)) destroys.push_back(&change);
-  if (destroys.empty()) return;
+  for (Verdict& verdict : verdicts) {
+    if (verdict.destroy->action == Action::Delete) destroys.push_back(verdict.destroy);
+    if (verdict.destroy->action == Action::Delete || is_replaced_after_move(verdict))
+      verdict_of.emplace(verdict.destroy, &verdict);
+  }
+  if (verdict_of.empty()) return;
+  const auto is_lost = [&](const InstanceChange* change) {
+    return change->action == Action::Delete && verdict_of.contains(change);
+  };
   preflight::ObjectIdentifier identifier = with.identifier();
   for (const passes::MoveStatement& move :
        passes::find_moves(with.context.order->modules, *with.context.refactorings)) {
@@ -61,22 +71,15 @@ void report_unmatched_moves(const FinishedPlan& with, Diagnostics& diags) {
       if (change.action == Action::Create) creates.push_back(&change);
       was_applied |= !change.has_moved() && change.action != Action::Create;
     }
+    for (const InstanceChange* change : moved)
+      if (is_replace(change->action) && verdict_of.contains(change))
+        verdict_of[change]->objections.push_back({Objection::Kind::ReplacedMove, true, move.range});
     if (was_applied || !std::ranges::all_of(moved, is_lost)) continue;
-    if (const InstanceChange* lost = moved.empty() ? missed_source(creates, destroys, identifier) : moved.front()) {
-      const std::string address = lost->address.to_string();
-      diags
-          .emit(move.range, diag::MoveUnmatched, moved.empty() ? "source" : "destination", address, shell_word(address))
-          .address(address);
-    }
+    if (!moved.empty())
+      verdict_of[moved.front()]->objections.push_back({Objection::Kind::MoveWithoutDestination, true, move.range});
+    else if (const InstanceChange* lost = missed_source(creates, destroys, identifier))
+      verdict_of[lost]->objections.push_back({Objection::Kind::MoveWithoutSource, false, move.range});
   }
-}
-
-void refuse_missing_moves(const FinishedPlan& with, Diagnostics& diags) {
-  if (!with.options.is_strict) return;
-  for (const auto& [from, to] : with.plan.review.renames)
-    if (const auto address = with.plan.addresses().parse_instance(from);
-        address && !with.options.allows_destroy(*address))
-      diags.emit({}, diag::MoveMissing, from, to, shell_word(from)).address(from);
 }
 
 }  // namespace pravo::runtime

@@ -1,13 +1,10 @@
-// Moves that are missing or point at nothing, so that the plan destroys what they were to keep.
+// Moves that do not keep their objects: they point at nothing, or a replacement follows.
 #pragma once
 
-#include "runtime/exec/guards/finished_plan.h"
+#include "runtime/exec/guards/verdicts.h"
 
 namespace pravo::runtime {
 
-void report_unmatched_moves(const FinishedPlan& with, Diagnostics& diags);
-
-// Without `-strict`, the proposal is the warning.
-void refuse_missing_moves(const FinishedPlan& with, Diagnostics& diags);
+void object_for_moves(const FinishedPlan& with, std::span<Verdict> verdicts);
 
 }  // namespace pravo::runtime

@@ -216,6 +216,8 @@ void Checker::report(const Case& c, Diagnostic d, bool may_change) const {
   if (!is_fatal || later) d.severity = Severity::Warning;
   if (later) d.notes.push_back({{}, "a dependency of this resource changes first, so the apply checks this again"});
   record(c, later ? Status::Waiting : is_fatal ? Status::Failed : Status::Warned, d.message);
+  // `-strict` finds the diagnostics of a result by this.
+  d.subject = c.rule->name;
   c.inspection.findings.push_back(std::move(d));
 }
 

@@ -230,7 +230,7 @@ void add_review_findings(Review& review, const std::vector<runtime::PlanFinding>
     else if (finding.id == diagnostic_id(diag::TagsChanged.kind))
       review.warnings.push_back({"Check the -t options:", runtime::visible_line(finding.message)});
     else
-      review.warnings.push_back({"Planning gave a warning:", text});
+      review.warnings.push_back({"Planning gave a warning:", text, runtime::visible_line(finding.help)});
   }
 }
 

@@ -99,7 +99,8 @@ bool write_likely_moves(Run& run, const runtime::Plan& plan, const std::string& 
   const bool is_specification = run.compilation().is_specification();
   std::string text = is_specification ? package_clause(run.compilation()) : "";
   for (const runtime::LikelyMove& move : moves)
-    text += (text.empty() ? "" : "\n") + (is_specification ? from_declaration(move) : move_text(plan, move)) + '\n';
+    text += (text.empty() ? "" : "\n") + move_caveat(plan, move) +
+            (is_specification ? from_declaration(move) : move_text(plan, move)) + '\n';
   if (!moves.empty() && !write_generated_config(run, path, text)) return false;
   run.host().notice(
       moves.empty() ? fmt::format("no move is proposed, so `{}` was not written", printable(path))

@@ -10,6 +10,7 @@
 #include "ir/base/side_by_side.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
+#include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
@@ -349,6 +350,9 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
             printable(fmt::format("pre-flight finding of the plan for `{}`: {}", result.address, result.message)));
     for (const std::string& address : plan.review.protected_destroys)
       host.listener.warning(fmt::format("this plan destroys `{}`, which had `prevent_destroy`", printable(address)));
+    for (const runtime::PlanFinding& finding : plan.review.findings)
+      if (diag::reports_loss(finding.id) && finding.id != diagnostic_id(diag::ProtectedDestroy.kind))
+        host.listener.warning(printable(finding.text()));
     tell_policies(run);
     host.listener.applying(plan);
     return apply_and_report(run, request, plan);

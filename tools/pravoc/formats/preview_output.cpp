@@ -138,7 +138,8 @@ std::string preview_markdown(const driver::Preview& preview) {
     for (const driver::ReviewStoredSecret& secret : review.stored)
       all.stored.emplace_back(secret).address.insert(0, prefix);
     for (const driver::ReviewWarning& warning : review.warnings)
-      all.warnings.push_back({warning.sentence, warning.detail.empty() ? root_label(root) : prefix + warning.detail});
+      all.warnings.push_back(
+          {warning.sentence, warning.detail.empty() ? root_label(root) : prefix + warning.detail, warning.help});
     for (const driver::ReviewChange& change : review.changes)
       all.changes.emplace_back(change).address.insert(0, prefix);
     for (const runtime::PreflightResult& result : review.preflight.checks)

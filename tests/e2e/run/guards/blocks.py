@@ -2,6 +2,7 @@
 from project_case import block
 
 PROTECTED = "lifecycle { prevent_destroy = true }"
+SPECIFICATION = 'package site\nimport "pravo.dev/providers/hashicorp/depot"\n$depot: depot.#Provider\n'
 
 
 def resource(address, *lines):
@@ -22,3 +23,11 @@ def forgotten(address):
 
 def in_module(text, root="", more=""):
     return {"main.tf": block('module "app"', 'source = "./app"', more) + root, "app/main.tf": text}
+
+
+def field(path, more="", kind="item", name='"x"'):
+    return f"{path}: $depot.#Resource.depot_{kind} & {{name: {name}, {more}}}\n"
+
+
+def spec(text):
+    return {"main.cue": SPECIFICATION + text}

@@ -6,21 +6,12 @@ import shlex
 import unittest
 
 from advice import follow, last_quoted, offered
-from blocks import PROTECTED, forgotten, imported, in_module, moved, resource
+from blocks import PROTECTED, field, forgotten, imported, in_module, moved, resource, spec
 from depot import Depot, item
 from project_case import block, needs
 
 BANNER = "Warning: this plan destroys objects that had `prevent_destroy`"
-SPECIFICATION = 'package site\nimport "pravo.dev/providers/hashicorp/depot"\n$depot: depot.#Provider\n'
 GUARDED = "$lifecycle: prevent_destroy: true"
-
-
-def field(path, more="", kind="item", name='"x"'):
-    return f"{path}: $depot.#Resource.depot_{kind} & {{name: {name}, {more}}}\n"
-
-
-def spec(text):
-    return {"main.cue": SPECIFICATION + text}
 
 
 class Safeguards(Depot):

@@ -65,6 +65,33 @@ class Servers(ProjectCase):
         self.apply()
         self.refused("protected-destroy", "plan", "-strict", "-replace=vault_mount.a")
 
+    def test_secret_of_another_tenant(self):
+        text = 'variable "name" {}\n' + mount(path="${var.name}") + resource("random_password.p", "length = 20")
+        text += resource("vault_kv_secret_v2.s", "mount = vault_mount.a.id", 'name = "database"',
+                         "data_json = jsonencode({ a = random_password.p.result })")
+        self.write("app/main.tf", text.replace('"kv"', '"kv"\noptions = { version = "2" }'))
+        call = in_module("", more='for_each = toset(["%s"])\nname = each.key')["main.tf"]
+        self.deploy(stores.Vault, call % "north")
+        self.write(call % "south")
+        self.assertNotIn("moved {", self.says("plan -strict"))
+
+    def test_schema_in_a_database_that_is_no_longer_declared(self):
+        schema = resource("postgresql_schema.s", 'name = "public"', "database = %s", "%s")
+        self.deploy(stores.PostgreSQL, database())
+        self.write(database() + schema % ("postgresql_database.a.name", ""))
+        self.apply("-strict")
+        for setting, finding in (("", "destroy-still-used"), (PROTECTED, "protected-destroy")):
+            self.write(schema % ('"data"', setting))
+            self.refused(finding, "plan", "-strict")
+
+    def test_inline_policy_becomes_a_resource(self):
+        rule = ('policy = jsonencode({ Version = "2012-10-17", Statement = [{ Effect = "Deny", Principal = "*", '
+                'Action = "s3:%s", Resource = "arn:aws:s3:::data/*" }] })')
+        self.deploy(stores.Aws, bucket("a", rule % "PutObject"))
+        for action, code in (("PutObject", 0), ("GetObject", 1)):
+            self.write(bucket() + resource("aws_s3_bucket_policy.a", "bucket = aws_s3_bucket.a.id", rule % action))
+            self.says("plan -strict", "[already-exists]", code=code)
+
     def test_import_by_another_spelling(self):
         self.deploy(stores.Vault, mount())
         self.write(mount("b", path="data/") + imported("vault_mount.b", "data/"))

@@ -1,0 +1,105 @@
+#include "runtime/exec/guards/contents.h"
+
+#include <algorithm>
+#include <map>
+
+#include "runtime/plan/object_parts.h"
+#include "runtime/state/object_id.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+bool has_path_as_id(const InstanceChange& outer) {
+  const Value* path = outer.before.find("path");
+  return path != nullptr && path->kind() == ValueKind::String && path->as_string() == id_of(outer.before);
+}
+
+// As `namespace = "shop"` names the `kubernetes_namespace_v1` with that id.
+bool names_container(const InstanceObject& record, const InstanceChange& outer) {
+  const std::string_view type = preflight::without_first_version(outer.address.resource.type);
+  bool is_named = false;
+  record.value.value_or(Value()).walk([&](std::span<const PathStep> path, const Value& part) {
+    is_named |= !path.empty() && path.back().name.view() == type.substr(type.rfind('_') + 1) &&
+                part.kind() == ValueKind::String && part.as_string() == id_of(outer.before);
+    return !is_named;
+  });
+  return is_named;
+}
+
+class ContentSearch {
+ public:
+  ContentSearch(const FinishedPlan& with, std::span<Verdict> verdicts) : with_(with) {
+    for (Verdict& verdict : verdicts)
+      if (const std::string_view id = id_of(verdict.destroy->before); !id.empty()) containers_.emplace(id, &verdict);
+  }
+
+  void run() {
+    for (const StateResource* resource : with_.plan.prior.address_order())
+      for (const StateInstance& instance : resource->instances) {
+        if (!instance.current) continue;
+        const InstanceObject& record = *instance.current;
+        const std::string id = record.value ? std::string(id_of(*record.value)) : id_in_file(record);
+        for (size_t end = id.find_first_of("/."); end != std::string::npos; end = id.find_first_of("/.", end + 1))
+          for (auto [at, last] = containers_.equal_range(std::string_view(id).substr(0, end)); at != last; ++at)
+            if (const InstanceChange& outer = *at->second->destroy;
+                outer.provider == resource->provider && outer.provider_key == record.provider_key &&
+                outer.address.resource.type != resource->address.type)
+              judge({resource->address, instance.key}, record, *at->second);
+      }
+  }
+
+ private:
+  // The id of the record lies below that of the destroyed object.
+  void judge(const InstanceAddress& where, const InstanceObject& record, Verdict& verdict) {
+    const InstanceChange& outer = *verdict.destroy;
+    const InstanceChange* change = change_at(where);
+    if (change != nullptr && is_destroy(change->action)) return;
+    const NodeIndex block = declared_block(with_.graph, where.resource);
+    // Vault gives each mount an accessor.
+    const bool is_inside =
+        names_container(record, outer) || (has_path_as_id(outer) && outer.before.find("accessor") != nullptr);
+    const auto object = [&](Objection::Kind kind) {
+      verdict.objections.push_back({kind, false, with_.range_of(outer), where.to_string()});
+    };
+    if (record.prevent_destroy || (block != kNoNode && with_.graph.info(block).prevent_destroy) ||
+        (with_.options.is_protected_in_base && with_.options.is_protected_in_base(where.resource))) {
+      if (is_inside || has_path_as_id(outer) || depends_on(block, record, outer))
+        object(Objection::Kind::ProtectedContent);
+      return;
+    }
+    const bool is_claimed =
+        change != nullptr && (change->is_import() || change->has_moved() || is_forget(change->action));
+    if (is_inside && with_.plan.mode == PlanMode::Normal &&
+        (is_claimed || (block != kNoNode && outer.action == Action::Delete)))
+      object(Objection::Kind::Content);
+  }
+
+  // By its record, or through the block that takes the other's place.
+  bool depends_on(NodeIndex block, const InstanceObject& record, const InstanceChange& other) const {
+    const std::string name = other.address.resource.static_text();
+    if (record.dependencies && std::ranges::count(*record.dependencies, name, &Str::view) > 0) return true;
+    const NodeIndex successor = with_.successor_of(other);
+    return block != kNoNode && successor != kNoNode && with_.graph.depends_on(block, successor);
+  }
+
+  const InstanceChange* change_at(const InstanceAddress& where) {
+    if (changes_.empty())
+      for (const InstanceChange& change : with_.plan.changes)
+        if (change.deposed.empty()) changes_.emplace(change.address, &change);
+    const auto found = changes_.find(where);
+    return found == changes_.end() ? nullptr : found->second;
+  }
+
+  const FinishedPlan& with_;
+  std::multimap<std::string_view, Verdict*> containers_;  // by id
+  std::map<InstanceAddress, const InstanceChange*> changes_;
+};
+
+}  // namespace
+
+void object_for_contents(const FinishedPlan& with, std::span<Verdict> verdicts) {
+  if (with.context.test == nullptr) ContentSearch(with, verdicts).run();
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,10 @@
+// Destroys of objects that come back empty at another address.
+#pragma once
+
+#include "runtime/exec/guards/verdicts.h"
+
+namespace pravo::runtime {
+
+void object_for_creates(const FinishedPlan& with, std::span<Verdict> verdicts);
+
+}  // namespace pravo::runtime

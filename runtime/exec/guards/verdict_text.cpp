@@ -1,0 +1,159 @@
+#include "runtime/exec/guards/verdict_text.h"
+
+#include <set>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/guards.h"
+#include "ir/diagnostics/runtime.h"
+#include "ir/program/language_traits.h"
+#include "runtime/exec/plan/objects/destroy_rules.h"
+#include "runtime/support/visible.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+class VerdictText {
+ public:
+  VerdictText(const Verdict& verdict, const Objection& objection, Diagnostics& diags)
+      : with_(*verdict.plan), destroy_(*verdict.destroy), objection_(objection), diags_(diags) {}
+
+  void report() {
+    using enum Objection::Kind;
+    const SourceRange range = objection_.range;
+    switch (objection_.kind) {
+      case Import:
+        return report_import();
+      case ReplacedImport:
+        return advise(diags_.emit(range, diag::ImportDestroyed, address_, "destroys it to replace it"),
+                      "check the id, and match or ignore the arguments that force the replacement", "to accept it");
+      case Protection:
+        return report_protection(address_, "had `prevent_destroy` at the last apply");
+      case ProtectionInBase:
+        return report_protection(address_, "has `prevent_destroy` in the revision of `-since`");
+      case ProtectedSuccessor:
+        return report_protection(address_, "looks like the object of a new block with `prevent_destroy`");
+      case ProtectedContent:
+        return report_protection(other_, fmt::format("seems to contain the protected `{}`", other_));
+      case MoveWithoutSource:
+      case MoveWithoutDestination:
+        diags_
+            .emit(range, diag::MoveUnmatched, objection_.kind == MoveWithoutSource ? "source" : "destination", address_,
+                  shell_word(address_))
+            .address(address_);
+        return;
+      case ModuleKey:
+        diags_.emit(range, diag::ModuleKeyChanged, objection_.old_module, other_).address(objection_.old_module);
+        return;
+      case ReplacedMove:
+        return advise(diags_.emit(range, diag::MoveReplaced, destroy_.previous_address, address_),
+                      std::string(kAvoidReplacement));
+      case Create:
+        return report_create();
+      case Read:
+        return report_use(fmt::format("`{}` {}", other_, objection_.is_proved ? "reads" : "seems to read"));
+      case Content:
+        return report_use(fmt::format("seems to contain `{}`", other_));
+    }
+  }
+
+ private:
+  static constexpr std::string_view kAvoidReplacement =
+      "to keep the object, match or ignore the arguments that force the replacement";
+  static constexpr std::string_view kToDestroy = "to destroy it with its contents";
+
+  void advise(Diagnostics::Builder report, const std::string& to_keep, std::string_view otherwise = kToDestroy) const {
+    report.address(objection_.kind == Objection::Kind::Import ? other_ : address_)
+        .help(fmt::format("{}; {}, pass `-allow-destroy={}`", to_keep, otherwise, shell_word(address_)));
+  }
+
+  std::string how_to_forget() const {
+    // A `removed` block takes neither one instance, nor a block that is still declared.
+    if (is_specification_ || declared_block(with_.graph, destroy_.address.resource) != kNoNode)
+      return fmt::format("to keep the object, first run `pravoc state rm {}`", shell_word(address_));
+    return "to keep the object, forget that address with a `removed` block that has `destroy = false`";
+  }
+
+  std::string how_to_keep_import() const {
+    if (destroy_.action != Action::Delete || !destroy_.deposed.empty()) return "manage the object at one address only";
+    if (objection_.change->address.resource.type != destroy_.address.resource.type) return how_to_forget();
+    return is_specification_ ? "to keep the object, add `$from` with that address"
+                             : "to keep the object, use a `moved` block from that address";
+  }
+
+  void report_import() {
+    if (!objection_.is_proved)
+      return advise(diags_.emit(objection_.range, diag::ImportDestroyed, other_,
+                                fmt::format("destroys `{}`, which has the same id", address_)),
+                    how_to_keep_import(), "if they are two objects");
+    diags_
+        .emit(objection_.range, diag::ImportIdInvalid, other_,
+              fmt::format("names the object that this plan destroys at `{}`", address_))
+        .address(other_)
+        .help(how_to_keep_import());
+  }
+
+  void report_protection(const std::string& protected_address, const std::string& why) {
+    diags_.emit(objection_.range, diag::ProtectedDestroy, address_, why)
+        .address(protected_address)
+        .help(destroy_.action == Action::Delete && with_.plan.mode == PlanMode::Normal
+                  ? retirement_help(destroy_.address)
+                  : fmt::format("if that is intended, repeat the command with `-allow-destroy={}`",
+                                shell_word(address_)));
+  }
+
+  std::string how_to_keep_created(bool is_proposed) const {
+    const InstanceChange& create = *objection_.change;
+    const std::string_view move = traits_of(destroy_.address.resource).words.move_advice;
+    if (is_proposed) return "to keep the object, declare the proposed move";
+    if (create.address.resource.type != destroy_.address.resource.type)
+      return fmt::format("{}, and import it as `{}`", how_to_forget(), other_);
+    if (destroy_.action == Action::Delete && create.action == Action::Create)
+      return fmt::format("to keep the object, {}", move);
+    return fmt::format(
+        "to keep the object, leave it at its address, or give both resources unused addresses (such as "
+        "keys in place of indexes) and {}",
+        move);
+  }
+
+  void report_create() {
+    const auto rename = with_.plan.review.renames.find(address_);
+    const bool is_proposed = rename != with_.plan.review.renames.end() && rename->second == other_;
+    // The proposal says as much.
+    if (is_proposed && !objection_.is_proved && !with_.options.is_strict) return;
+    const std::string what = !objection_.is_proved ? fmt::format("creates `{}`, which resembles it", other_)
+                             : objection_.change->action == Action::Update
+                                 ? fmt::format("gives its name to `{}`", other_)
+                                 : fmt::format("creates the same object as `{}`", other_);
+    advise(diags_.emit(with_.range_of(destroy_), diag::MoveMissing, address_, what), how_to_keep_created(is_proposed),
+           objection_.is_proved ? kToDestroy : "if the new one is another object or a rotation");
+  }
+
+  void report_use(const std::string& use) {
+    advise(diags_.emit(with_.range_of(destroy_), diag::DestroyStillUsed, address_, use),
+           destroy_.action == Action::Delete ? how_to_forget() : std::string(kAvoidReplacement));
+  }
+
+  const FinishedPlan& with_;
+  const InstanceChange& destroy_;
+  const Objection& objection_;
+  Diagnostics& diags_;
+  const std::string address_ = destroy_.address.to_string();
+  const std::string& other_ = objection_.address;
+  const bool is_specification_ = traits_of(destroy_.address.resource).path_addresses;
+};
+
+}  // namespace
+
+void report_wanted_objects(const FinishedPlan& with, Diagnostics& diags) {
+  std::set<std::string> modules;
+  for (const Verdict& verdict : judge_destroys({&with, 1}))
+    for (const Objection& objection : verdict.objections) {
+      if (objection.kind >= Objection::Kind::ReplacedMove && &objection != verdict.objections.data()) break;
+      if (objection.old_module.empty() || modules.insert(objection.old_module).second)
+        VerdictText(verdict, objection, diags).report();
+    }
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,10 @@
+// The diagnostics of verdicts. Each says how to keep the object, and how to confirm its destroy.
+#pragma once
+
+#include "runtime/exec/guards/verdicts.h"
+
+namespace pravo::runtime {
+
+void report_wanted_objects(const FinishedPlan& with, Diagnostics& diags);
+
+}  // namespace pravo::runtime

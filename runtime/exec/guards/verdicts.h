@@ -1,0 +1,53 @@
+// Whether the objects that plans destroy are still wanted (docs/decisions/same-object.md).
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "runtime/exec/guards/finished_plan.h"
+
+namespace pravo::runtime {
+
+// A sign that a destroyed object, or one inside it, is still wanted.
+struct Objection {
+  enum class Kind : uint8_t {
+    Import,
+    ReplacedImport,
+    Protection,
+    ProtectionInBase,
+    ProtectedSuccessor,
+    ProtectedContent,
+    MoveWithoutSource,
+    MoveWithoutDestination,
+    ModuleKey,
+    // Each of these is reported only if nothing before it is.
+    ReplacedMove,
+    Create,
+    Read,
+    Content,
+  };
+
+  Kind kind;
+  bool is_proved = false;                  // else it is a resemblance
+  SourceRange range{};                     // in the root of `plan`
+  std::string address{};                   // of what wants the object
+  const InstanceChange* change = nullptr;  // of that, if it is a create or an import
+  const FinishedPlan* plan = nullptr;      // that has it; null: the plan of the destroy
+  std::string old_module{};                // of ModuleKey
+};
+
+struct Verdict {
+  const FinishedPlan* plan;
+  const InstanceChange* destroy;
+  preflight::ObjectKeys keys;
+  std::vector<Objection> objections{};  // in the order of their kinds; none for an ordinary destroy
+};
+
+// One for each destroy that `-allow-destroy` does not confirm, also that of a replacement, in the order of the plans.
+std::vector<Verdict> judge_destroys(std::span<const FinishedPlan> plans);
+
+// As preflight::sameness(), for an object of any plan.
+preflight::Sameness sameness(const Verdict& verdict, const FinishedPlan& plan, const preflight::ObjectKeys& keys);
+
+}  // namespace pravo::runtime
