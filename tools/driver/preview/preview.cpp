@@ -12,6 +12,7 @@
 #include "ir/diagnostics/staging.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/preview/base_protection.h"
 #include "tools/driver/preview/root_queue.h"
 #include "tools/driver/repository/state_reads.h"
 #include "tools/driver/run/plan_review.h"
@@ -61,8 +62,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   RootAttempt(size_t index, RootQueue& queue, RootRuns& runs, const affected::AffectedRoot& root, RootPreview& out)
       : index_(index), queue_(queue), runs_(runs), root_(root), out_(out) {}
 
-  void run(const RunRequest& request) {
-    std::optional<RootQueue::Result> result = plan(request);
+  void run(const RunRequest& request, BaseRevision& base) {
+    std::optional<RootQueue::Result> result = plan(request, base);
     if (is_early_) return queue_.put_back(index_);
     add_review_findings(out_.review, findings_);
     for (const runtime::PlanFinding& finding : findings_)
@@ -72,13 +73,15 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   }
 
  private:
-  std::optional<RootQueue::Result> plan(const RunRequest& request) {
+  std::optional<RootQueue::Result> plan(const RunRequest& request, BaseRevision& base) {
     const std::unique_ptr<Run> run = runs_.open(root_, request, *this);
     std::optional<runtime::PlanOptions> options =
         run ? plan_options(request, run->addresses(), run->diags) : std::nullopt;
     if (!options) return std::nullopt;
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->upstream = this;
+    BaseProtection protection(base, *run);
+    if (base.exists()) options->is_protected_in_base = std::ref(protection);
     std::optional<runtime::State> stored = read_intended_state(*run);
     if (!stored) return std::nullopt;
     runtime::PlanResult planned = run->plan(*options, std::move(*stored));
@@ -207,6 +210,7 @@ Preview preview_roots(const affected::RootQuery& query, const RunRequest& reques
   out.roots.resize(out.listing.roots.size());
   RootQueue queue(queued_roots(out.listing, all, request, host.environment));
   RootRuns runs(host);
+  BaseRevision base(query.since.empty() ? "" : query.since.front());
   RootRuns::on_workers([&] {
     while (const std::optional<size_t> index = queue.take()) {
       const affected::AffectedRoot& listed = out.listing.roots[*index];
@@ -217,7 +221,7 @@ Preview preview_roots(const affected::RootQuery& query, const RunRequest& reques
         root.errors.push_back(std::move(obstacle));
         queue.finish(*index, std::nullopt);
       } else {
-        RootAttempt(*index, queue, runs, listed, root).run(request);
+        RootAttempt(*index, queue, runs, listed, root).run(request, base);
       }
     }
   });

@@ -96,6 +96,7 @@ class Run {
   const std::optional<StatePlace>& place() const { return place_; }
   const RunHost& host() const { return host_; }
   const Compilation& compilation() const { return *compilation_; }
+  CompileOptions compile_options() const;
   provider::Registry& providers() { return *providers_; }
   // Null: saved plans are not encrypted.
   const runtime::Cipher* plan_cipher() const { return encryption_.plan.get(); }
@@ -123,7 +124,6 @@ class Run {
   bool writes_state() const {
     return purpose_.operation != RunOperation::Plan && purpose_.operation != RunOperation::Query;
   }
-  CompileOptions compile_options() const;
   bool select_workspace();
   bool check_tags(const runtime::State& state);
   void warn_of_default_workspace();
