@@ -15,7 +15,9 @@ struct Rename {
   enum class Evidence : uint8_t {
     Proof,
     Resemblance,
-    Ambiguous,  // another destroy or create fits as well, so no move is proposed
+    // No move is proposed for these two.
+    InDocument,  // a text held the old value and will hold the new one, but perhaps for another tenant
+    Ambiguous,   // another destroy or create fits as well
   };
 
   const InstanceChange* destroy;

@@ -8,6 +8,7 @@
 #include <re2/re2.h>
 
 #include "runtime/exec/guards/renames.h"
+#include "runtime/plan/object_parts.h"
 
 namespace pravo::runtime {
 
@@ -59,8 +60,10 @@ void object_for_renames(const FinishedPlan& with, std::span<Verdict> verdicts) {
   for (Verdict& verdict : verdicts)
     if (const auto found = renames.find(verdict.destroy); found != renames.end()) {
       const InstanceChange& create = *found->second->create;
-      verdict.objections.push_back({Objection::Kind::Create, found->second->evidence == Rename::Evidence::Proof,
-                                    with.range_of(create), create.address.to_string(), &create});
+      const Rename::Evidence evidence = found->second->evidence;
+      verdict.objections.push_back({Objection::Kind::Create, evidence == Rename::Evidence::Proof, with.range_of(create),
+                                    evidence == Rename::Evidence::Ambiguous ? "" : create.address.to_string(),
+                                    &create});
     }
 }
 
@@ -112,6 +115,28 @@ void object_for_creates(const FinishedPlan& with, std::span<Verdict> verdicts) {
         else if (objection.is_proved && !earlier->is_proved)
           *earlier = objection;
       }
+  }
+}
+
+// As after `pravoc import` without `state rm`. Some types give all objects one id, so the unique name must agree too.
+void object_for_second_addresses(const FinishedPlan& with, std::span<Verdict> verdicts) {
+  std::multimap<std::string_view, Verdict*> by_id;
+  for (Verdict& verdict : verdicts)
+    if (!verdict.keys.claim.empty() && verdict.destroy->action == Action::Delete)
+      by_id.emplace(verdict.keys.id, &verdict);
+  preflight::ObjectIdentifier identifier = with.identifier();
+  for (const InstanceChange& kept : with.plan.changes) {
+    if (by_id.empty() || kept.is_import() || (kept.action != Action::NoOp && kept.action != Action::Update)) continue;
+    for (auto [at, end] = by_id.equal_range(id_of(kept.before)); at != end; ++at) {
+      Verdict& verdict = *at->second;
+      const ObjectKeys keys = identifier.before(kept);
+      const Sameness same = sameness(verdict, with, keys);
+      if (verdict.destroy->deposed.empty() && keys.claim == verdict.keys.claim &&
+          keys.location == verdict.keys.location &&
+          same >= (verdict.plan == &with ? Sameness::Certain : Sameness::Possible))
+        verdict.objections.push_back({Objection::Kind::SecondAddress, same == Sameness::Certain, with.range_of(kept),
+                                      kept.address.to_string(), nullptr, &with});
+    }
   }
 }
 

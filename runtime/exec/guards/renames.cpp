@@ -62,28 +62,38 @@ bool fills_same_argument(const End& old, const Ends& user) {
   return false;
 }
 
-// Whether an argument of the user held a value of the old object, and will get one that is still unknown.
-bool loses_value_of(const End& old, const End& user) {
-  std::vector<Str> values;
-  for (size_t i = 0; old.keys.schema != nullptr && i < old.keys.value.length(); ++i)
-    if (const SchemaAttribute* attribute = old.keys.schema->attribute(old.keys.value.key(i));
-        attribute != nullptr && attribute->computed && !attribute->optional &&
-        old.keys.value.element(i).kind() == ValueKind::String)
-      values.push_back(old.keys.value.element(i).as_str());
-  bool has_held = false;
-  const Value& before = user.keys.value;
-  for (size_t i = 0; before.is_compound() && i < before.length(); ++i)
-    if (const Value* after = user.change->after.find(before.key(i)); after != nullptr && !after->is_wholly_known())
-      before.element(i).walk([&](std::span<const PathStep>, const Value& part) {
-        // The id of a `random_password` is "none".
-        const std::string text = scalar_text(part);
-        has_held |=
-            repeats_secret(text, values) || std::ranges::any_of(values, [&](const Str& value) {
-              return value.size() == 4 && value.view() != "none" && text.find(value.view()) != std::string::npos;
-            });
-        return !has_held;
-      });
-  return has_held;
+enum class Switch : uint8_t { None, InDocument, InPlace };
+
+std::vector<Str> generated_values(const preflight::ObjectKeys& keys) {
+  std::vector<Str> out;
+  for (size_t i = 0; keys.schema != nullptr && i < keys.value.length(); ++i) {
+    constexpr size_t kShortest = 4;
+    const SchemaAttribute* attribute = keys.schema->attribute(keys.value.key(i));
+    // The id of a `random_password` is "none".
+    if (const std::string text = scalar_text(keys.value.element(i)); attribute != nullptr && attribute->computed &&
+                                                                     !attribute->optional && text.size() >= kShortest &&
+                                                                     text != "none")
+      out.emplace_back(text);
+  }
+  return out;
+}
+
+// How the parts of an object that become unknown have held one of the values.
+Switch switch_from(std::span<const Str> values, const Value& before, const Value& after) {
+  if (after.is_wholly_known()) return Switch::None;
+  const std::string text = scalar_text(before);
+  if (std::ranges::count(values, text, &Str::view) > 0) return Switch::InPlace;
+  const auto is_part = [&](const Str& value) { return text.find(value.view()) != std::string::npos; };
+  Switch out = std::ranges::any_of(values, is_part) || repeats_secret(text, values) ? Switch::InDocument : Switch::None;
+  const bool has_keys =
+      after.kind() == before.kind() && (after.kind() == ValueKind::Object || after.kind() == ValueKind::Map);
+  for (size_t i = 0; before.is_compound() && i < before.length(); ++i) {
+    if (!has_keys)
+      out = std::max(out, std::min(Switch::InDocument, switch_from(values, before.element(i), Value::unknown())));
+    else if (const Value* part = after.find(before.key(i)))
+      out = std::max(out, switch_from(values, before.element(i), *part));
+  }
+  return out;
 }
 
 // A password, a key or a suffix: it exists only in the state, and a create gives another one.
@@ -172,9 +182,7 @@ class RenameSearch {
           return old.keys.is_remote && may_be_same(old, create) && has_same_texts(old.keys, create.keys);
         });
     }
-    for (const auto& [old, create] : switched_)
-      if (!old->is_paired && !create->is_paired)
-        found_.push_back({old->change, create->change, Rename::Evidence::Ambiguous});
+    add_unpaired_switches();
     return std::move(found_);
   }
 
@@ -306,17 +314,30 @@ class RenameSearch {
   // An object that keeps its address held the old value, and takes the new one in its place.
   bool has_switched_user(const Ends& pair) {
     if (!is_generated(*pair.first)) return false;
-    // Under other keys, one tenant may have left a shared document and another joined it.
+    const std::vector<Str> values = generated_values(pair.first->keys);
+    Switch found = Switch::None;
+    for (auto [at, end] = staying_users_.equal_range(pair.first->resource().static_text()); at != end; ++at)
+      if (const End& user = *at->second.first; found != Switch::InPlace && depends_on(user, *pair.second))
+        found = std::max(found, switch_from(values, user.keys.value, user.change->after));
+    // Under other keys, one tenant has left a shared document and another has joined it.
     const auto before = instance_keys(*pair.first);
     const auto after = instance_keys(*pair.second);
-    if (before != after && std::ranges::equal(before, after, {}, &InstanceKey::kind, &InstanceKey::kind)) return false;
-    const auto [first, last] = staying_users_.equal_range(pair.first->resource().static_text());
-    const bool has_one = std::any_of(first, last, [&](const auto& entry) {
-      const End& user = *entry.second.first;
-      return depends_on(user, *pair.second) && loses_value_of(*pair.first, user);
-    });
-    if (has_one) switched_.push_back(pair);
-    return has_one;
+    const bool has_other_keys =
+        before != after && std::ranges::equal(before, after, {}, &InstanceKey::kind, &InstanceKey::kind);
+    if (found == Switch::InPlace || (found == Switch::InDocument && !has_other_keys)) switched_.insert(pair);
+    return found == Switch::InPlace;
+  }
+
+  void add_unpaired_switches() {
+    std::erase_if(switched_, [](const Ends& pair) { return pair.first->is_paired || pair.second->is_paired; });
+    std::map<const End*, size_t> counts;
+    for (const auto& [old, create] : switched_) {
+      ++counts[old];
+      ++counts[create];
+    }
+    for (const auto& [old, create] : switched_)
+      found_.push_back({old->change, create->change,
+                        counts[old] + counts[create] > 2 ? Rename::Evidence::Ambiguous : Rename::Evidence::InDocument});
   }
 
   const FinishedPlan& with_;
@@ -324,7 +345,7 @@ class RenameSearch {
   std::deque<End> staying_;                                      // changed at their addresses
   std::multimap<std::string_view, Ends> staying_users_;          // by recorded dependency
   std::multimap<std::string_view, const InstanceChange*> held_;  // deleted and unchanged objects, by handles_of()
-  std::vector<Ends> switched_;
+  std::set<Ends> switched_;
   std::vector<Rename> found_;
   std::set<Words> added_words_;  // by renames that drop none, and not yet tried
   Words dropped_words_;
@@ -370,7 +391,7 @@ bool has_same_texts(const preflight::ObjectKeys& old, const preflight::ObjectKey
 void record_renames(std::span<const Rename> renames, ReviewRecord& review) {
   for (const Rename& rename : renames) {
     const std::string from = rename.destroy->address.to_string();
-    if (rename.evidence != Rename::Evidence::Ambiguous)
+    if (rename.evidence <= Rename::Evidence::Resemblance)
       review.renames.emplace(from, rename.create->address.to_string());
     if (rename.evidence == Rename::Evidence::Proof) review.proved_renames.insert(from);
   }

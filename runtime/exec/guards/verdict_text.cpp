@@ -1,5 +1,6 @@
 #include "runtime/exec/guards/verdict_text.h"
 
+#include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
@@ -49,6 +50,8 @@ class VerdictText {
       case ReplacedMove:
         return advise(diags_.emit(range, diag::MoveReplaced, destroy_.previous_address, address_),
                       std::string(kAvoidReplacement));
+      case SecondAddress:
+        return report_use(fmt::format("`{}` {}", other_, objection_.is_proved ? "manages too" : "seems to manage too"));
       case Create:
         return report_create();
       case Read:
@@ -69,10 +72,23 @@ class VerdictText {
   }
 
   std::string how_to_forget() const {
+    // The stored state has the object where the last run left it.
+    std::string stored = destroy_.has_moved() ? destroy_.previous_address : address_;
+    if (const std::string path(superseded_path(stored));
+        is_specification_ && !path.empty() && !has_managed_object(path))
+      stored = path;
     // A `removed` block takes neither one instance, nor a block that is still declared.
     if (is_specification_ || declared_block(with_.graph, destroy_.address.resource) != kNoNode)
-      return fmt::format("to keep the object, first run `pravoc state rm {}`", shell_word(address_));
-    return "to keep the object, forget that address with a `removed` block that has `destroy = false`";
+      return fmt::format("to keep the object, first run `pravoc state rm {}`", shell_word(stored));
+    return fmt::format("to keep the object, forget that address with a `removed` block that has `destroy = false`{}",
+                       address_.find('[') == std::string::npos ? "" : " and no instance keys");
+  }
+
+  bool has_managed_object(const std::string& address) const {
+    return std::ranges::any_of(with_.plan.changes, [&](const InstanceChange& change) {
+      return change.address.resource.mode == ResourceMode::Managed && !change.before.is_null() && !change.is_import() &&
+             change.address.to_string() == address;
+    });
   }
 
   std::string how_to_keep_import() const {
@@ -118,6 +134,11 @@ class VerdictText {
   }
 
   void report_create() {
+    if (other_.empty())
+      return advise(diags_.emit(with_.range_of(destroy_), diag::MoveMissing, address_, "gives its user a new value"),
+                    fmt::format("to keep the value, look up which address that user reads now, and {}",
+                                traits_of(destroy_.address.resource).words.move_advice),
+                    "for a rotation");
     const auto rename = with_.plan.review.renames.find(address_);
     const bool is_proposed = rename != with_.plan.review.renames.end() && rename->second == other_;
     // The proposal says as much.

@@ -21,8 +21,10 @@ struct ObjectionRow {
 };
 
 constexpr ObjectionRow kObjectionRows[] = {
-    {object_for_imports, true}, {object_for_protection},    {object_for_contents},    {object_for_moves},
-    {object_for_module_keys},   {object_for_creates, true}, {object_for_reads, true},
+    {object_for_imports, true}, {object_for_protection},
+    {object_for_contents},      {object_for_moves},
+    {object_for_module_keys},   {object_for_creates, true},
+    {object_for_reads, true},   {object_for_second_addresses, true},
 };
 
 }  // namespace

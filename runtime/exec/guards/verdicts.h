@@ -23,6 +23,7 @@ struct Objection {
     ModuleKey,
     // Each of these is reported only if nothing before it is.
     ReplacedMove,
+    SecondAddress,
     Create,
     Read,
     Content,
@@ -31,7 +32,7 @@ struct Objection {
   Kind kind;
   bool is_proved = false;                  // else it is a resemblance
   SourceRange range{};                     // in the root of `plan`
-  std::string address{};                   // of what wants the object
+  std::string address{};                   // of what wants the object; empty if that is ambiguous
   const InstanceChange* change = nullptr;  // of that, if it is a create or an import
   const FinishedPlan* plan = nullptr;      // that has it; null: the plan of the destroy
   std::string old_module{};                // of ModuleKey

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
 
+#include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
 #include "runtime/support/visible.h"
@@ -158,6 +159,10 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       auto added = diags.add(d);
       if (const std::string_view advice = advice_to_reader(d, has_unknown_inputs_); !advice.empty())
         added.help(std::string(advice));
+      else if (diag::reports_loss(diagnostic_id(d.kind)) && d.kind != diag::ModuleKeyChanged.kind)
+        added.help(d.help +
+                   "; with several roots, list that address in `allow_destroy` of the `plan` block in the root's "
+                   "`pravoc.hcl` instead");
     }
     add_findings(compilation, diags, findings_);
     runs_.report(root_, compilation, diags);

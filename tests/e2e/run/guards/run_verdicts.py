@@ -69,9 +69,37 @@ class Verdicts(Depot):
         self.keeps_all()
 
     def test_a_generated_value_whose_user_switches(self):
-        self.change(password("a") + user("a"), password("b") + user("b"))
+        text = password("LABEL") + resource("terraform_data.user", "triggers_replace = { KEY = %s }" % (
+            "random_password.LABEL.result"))
+        self.change(text.replace("LABEL", "a"), text.replace("LABEL", "b").replace("KEY", "other_tenant"))
+        self.assertNotIn("moved {", self.says("plan -strict"))
+        self.write(text.replace("LABEL", "b"))
         self.says("plan -generate-moves-out=moves.tf", NOT_PROVED)
         self.keeps_all()
+
+    def test_a_generated_value_in_a_document_gets_only_a_warning(self):
+        self.change(password("a") + user("a"), password("b") + user("b"))
+        self.assertNotIn("moved {", self.says("plan", "creates `random_password.b`, which resembles it"))
+        self.write("keep.tf", moved("random_password.a", "random_password.b"))
+        self.keeps_all()
+
+    def test_an_object_at_two_addresses(self):
+        self.change(item("a", "x"), item("b", "x"))
+        self.pravoc("import", "depot_item.b", "x")
+        self.refused("destroy-still-used", "plan", "-strict")
+        self.write("keep.tf", forgotten("depot_item.a"))
+        self.keeps_all()
+
+    def test_a_new_type_at_the_same_path_of_a_specification(self):
+        rules = RULES.replace('["depot_item.name"]', '["depot_item.name", "depot_kind.name"]')
+        for imports_first in (False, True):
+            self.change(spec(field("a", kind="kind")), spec(field("a")), rules)
+            self.exists("x")
+            if imports_first:
+                self.pravoc("import", "a", "x")
+            follow(self.project, self.pravoc("plan", "-strict", code=1), "first run `pravoc state rm {}`")
+            self.write(spec(field("a", '$import: "x"')))
+            self.keeps_all()
 
     def test_a_generated_value_of_a_specification(self):
         text = ('package p\nimport "pravo.dev/providers/hashicorp/random"\n$r: random.#Provider\n'
@@ -83,7 +111,7 @@ class Verdicts(Depot):
 
     def test_two_generated_values_get_a_warning_and_no_guess(self):
         self.change(password("a") + password("b") + user("a", "b"), password("c") + password("d") + user("c", "d"))
-        self.assertNotIn("moved {", self.says("plan", "[move-missing]", "resembles it"))
+        self.assertNotRegex(self.says("plan", "gives its user a new value"), "moved {|resembles")
 
     def test_the_password_of_another_tenant(self):
         text = resource("random_password.p", 'for_each = toset(["%s"])', "length = 20") + resource(
@@ -134,6 +162,7 @@ class Verdicts(Depot):
                 self.write(spec("") if "$" in setting else 'provider "depot" {}\n')
                 text = self.says("plan -strict -since=HEAD ./...", "1 to destroy" * (not more), code=int(bool(more)))
                 self.assertEqual("[protected-destroy]" in text, bool(more))
+                self.assertEqual("`allow_destroy`" in text, bool(more))
                 self.assertNotIn("base-not-checked", text)
 
     def test_a_base_revision_that_does_not_load(self):
