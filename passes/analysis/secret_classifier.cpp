@@ -34,7 +34,8 @@ bool is_named_text(std::string_view text, Suspicion suspicion) {
 }
 
 Suspicion suspicion_of_word(std::string_view name) {
-  static const RE2 kSecrets(R"((?i)secret|(.*[_.-])?(secrets|tokens|jwt|pat|key_?base|salt|pepper))");
+  static const RE2 kSecrets(
+      R"((?i)secret|(.*[_.-])?(secrets|tokens|(api|access|secret|private)_?keys|jwt|pat|key_?base|salt|pepper))");
   static const RE2 kDigest(R"((?i).*(sha\d*|md5|etag|checksum|digest|uuid|value_?from))");
   // A login or a URL may well hold a credential.
   static const RE2 kOpen(R"((?i).*(login|ur[il]s?))");

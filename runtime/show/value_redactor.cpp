@@ -36,6 +36,7 @@ void add_flattened(const Value& value, std::vector<const Value*>& out) {
   for (const Value& element : value.elements()) add_flattened(element, out);
 }
 
+bool is_wholly_withheld(const Value* given) { return scalar_text(*given) == kWithheldText; }
 bool is_secret_argument(const Value* given) { return any(given->marks()); }
 
 // With the rest of a template in view, its digest lets anyone try passwords.
@@ -110,7 +111,7 @@ std::vector<std::pair<Str, Value>> ValueRedactor::record() {
 }
 
 ValueRedactor::Place ValueRedactor::at_key(const Place& outer, std::string_view key) const {
-  Place inner{{}, outer.suspicion, outer.is_old, outer.is_doubted, outer.in_document};
+  Place inner{{}, outer.suspicion, outer.is_old, outer.is_doubted, outer.in_document, outer.was_public};
   for (const Value* given : outer.given)
     if (const Value* member = is_keyed(*given) ? given->find(key) : is_secret_argument(given) ? given : nullptr)
       add_flattened(*member, inner.given);
@@ -120,15 +121,25 @@ ValueRedactor::Place ValueRedactor::at_key(const Place& outer, std::string_view 
   return inner;
 }
 
+ValueRedactor::Place ValueRedactor::at_attribute(std::string_view name, bool is_old) const {
+  const auto in = [&](const Value& source, bool was_public) {
+    Place whole{.is_old = is_old, .was_public = was_public};
+    if (any(source.deep_marks())) add_flattened(source, whole.given);
+    return at_key(whole, name);
+  };
+  if (!is_old || change_.record.is_null()) return in(change_.config, false);
+  // What a secret replaces was probably one too, which nobody had named yet.
+  const Place recorded = in(change_.record, false);
+  return recorded.given.empty() ? in(change_.config, true) : recorded;
+}
+
 Value ValueRedactor::object(const Value& value, bool is_old) {
   if (value.kind() != ValueKind::Object) return value;
-  Place whole{.is_old = is_old};
-  add_flattened(is_old && !change_.record.is_null() ? change_.record : change_.config, whole.given);
   std::vector<Value> attributes(value.length());
   // The secret arguments come first, since the other attributes may repeat them.
   for (const bool is_secret : {true, false})
     for (size_t i = 0; i < value.length(); ++i)
-      if (Place place = at_key(whole, value.key(i)); place.given.empty() != is_secret)
+      if (Place place = at_attribute(value.key(i), is_old); place.given.empty() != is_secret)
         attributes[i] = attribute(value, i, std::move(place));
   return std::ranges::equal(attributes, value.elements(), {}, &Value::bits, &Value::bits)
              ? value
@@ -247,6 +258,8 @@ Value ValueRedactor::in_secret_place(const Value& value, const Place& place) {
     if (given->kind() == ValueKind::String && given->as_string().size() > outline.size() &&
         parts_in_outline(text, given->as_string()))
       outline = given->as_string();
+  if (place.was_public && outline == kWithheldText && !std::ranges::all_of(place.given, is_wholly_withheld))
+    return outside_secret_places(value, place);
   return withhold(value, place, outline);
 }
 
@@ -267,8 +280,8 @@ Value ValueRedactor::outside_secret_places(const Value& value, const Place& plac
 
 // JSON and text of several lines, part by part. Nothing if the text has no parts that could be shown.
 std::optional<Value> ValueRedactor::document(const std::string& text, Place place) {
-  const auto is_blank = [](const Value* given) { return scalar_text(*given) == kWithheldText; };
-  if ((!place.given.empty() && std::ranges::all_of(place.given, is_blank)) || (place.is_old && place.is_doubted))
+  if ((!place.given.empty() && std::ranges::all_of(place.given, is_wholly_withheld)) ||
+      (place.is_old && place.is_doubted))
     return std::nullopt;
   if (const Value json = json_document(text); json.is_compound()) {
     place.in_document = true;

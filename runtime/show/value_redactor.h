@@ -57,10 +57,12 @@ class ValueRedactor {
     bool is_old = false;
     bool is_doubted = false;  // only without a record
     bool in_document = false;
+    bool was_public = false;  // by the record, but the configuration now has a secret here
   };
 
   void add_own_secret(std::string_view text);
   Place at_key(const Place& outer, std::string_view key) const;
+  Place at_attribute(std::string_view name, bool is_old) const;
   Value object(const Value& value, bool is_old);
   Value attribute(const Value& object, size_t index, Place place);
   Value part(const Value& value, const Place& place);

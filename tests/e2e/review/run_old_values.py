@@ -72,6 +72,7 @@ class Records(Reviewed):
         self.apply()
         self.write("pravoc.hcl", 'secret_names = ["x"]\n')
         self.comment("-destroy")
+        self.comment("-var=x=rotated")
         self.apply()
         self.write("")
         self.assertIn("as (withheld 1)", self.comment())
@@ -209,6 +210,11 @@ class Sources(Reviewed):
         self.assertIn("Taken for secrets: `_page_token`", self.comment())
         self.write("pravoc.hcl", 'secret_names = ["_x"]\npublic_names = ["_page_token"]\n')
         self.assertIn("at first-page", self.comment())
+
+    def test_a_tag_and_a_list_of_keys(self):
+        self.write("main.cue", SPECIFICATION + '_x: string @tag(api_token)\n_api_keys: ["marmot-key"]\n'
+                   'a: $tf.#Resource.terraform_data & {input: ["as \\(_x)", _api_keys[0]]}\n')
+        self.assertIn("`api_token`", self.comment("-t", "api_token=marmot-tag"))
 
     def test_the_id_of_an_import(self):
         self.write(PASSWORD + data("a") + block("import", "to = terraform_data.a", 'id = "app/${var.db_password}"'))

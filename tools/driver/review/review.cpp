@@ -242,10 +242,13 @@ std::string Review::withheld_note() const {
   if (parts.empty() || changes.empty()) return {};
   const std::string note = fmt::format("Values withheld, changed or not: {}.", fmt::join(parts, ", and "));
   if (withheld_secrets == 0) return note + " An apply with pravoc records it for the objects that remain.";
-  if (guesses.empty()) return note + " They come from sensitive values, or look like credentials.";
+  if (guesses.empty())
+    return note + " They come from sensitive values, look like credentials, or were hidden at the last apply.";
+  constexpr size_t kMostNamed = 30;
+  const auto last = std::next(guesses.begin(), static_cast<ptrdiff_t>(std::min(guesses.size(), kMostNamed)));
   return fmt::format(
-      "{} Taken for secrets: {}. To correct a guess, add it to `public_names` in `pravoc.hcl`, and plan again.", note,
-      choices({}, {guesses.begin(), guesses.end()}));
+      "{} Taken for secrets: `{}`{}. To correct a guess, add it to `public_names` in `pravoc.hcl`, and plan again.",
+      note, fmt::join(guesses.begin(), last, "`, `"), last == guesses.end() ? "" : " and more");
 }
 
 size_t Review::count(runtime::RowKind kind) const {

@@ -57,6 +57,7 @@ class ConstantSearch final : public CueEvaluation {
 
   void run(passes::SecretSources& out) {
     secret_names = out.names;
+    add_tags();
     Diagnostics ignored;
     const bool is_complete = evaluator_.run(ignored, [&] {
       add_cue_secret_texts(*this, origins_);
@@ -84,6 +85,19 @@ class ConstantSearch final : public CueEvaluation {
   }
 
  private:
+  // `-t api_token=...` names a credential, whatever its field is called.
+  void add_tags() {
+    for (const llvm::StringRef tag : c_.tags) {
+      const auto [name, text] = tag.split('=');
+      const passes::Suspicion suspicion =
+          secret_names.secret.contains(name.str()) ? passes::Suspicion::Password : passes::suspicion_of(name);
+      if (secret_names.plain.contains(name.str()) || !passes::is_named_secret(Value::string(text.str()), suspicion))
+        continue;
+      origins_.emplace(text);
+      names_.emplace(name);
+    }
+  }
+
   void add_fields(cue::Vertex& top, CueSecrets& secrets) {
     for (cue::Vertex* field : cue_fields_below(context(), top)) {
       // A sensitive argument is hidden by its own mark, and its text may be public elsewhere.
