@@ -30,7 +30,8 @@ runtime::SecretFlow secrets_of_inputs(const Compilation& compilation) {
       marker(root, variable.inst, {}, input->second.value);
   for (const auto& body : compilation.program->bodies)
     body->insts.each([&](InstId id, const Inst& inst) {
-      if (inst.kind == OpKind::Local && body->inst(body->operand(id, 0)).kind == OpKind::Const)
+      if ((inst.kind == OpKind::Local || inst.kind == OpKind::Variable) && inst.operand_count > 0 &&
+          body->inst(body->operand(id, 0)).kind == OpKind::Const)
         marker(*body, id, {}, body->constant(body->operand(id, 0)));
     });
   for (const auto& [text, outline] : sources.constants)
