@@ -1,18 +1,22 @@
 // The rows of ir/diagnostics/guards.def, as emit() takes them.
 #pragma once
 
+#include <optional>
+
 #include "ir/diagnostics/diagnostics.h"
+#include "ir/diagnostics/runtime.h"
 
 namespace pravo::diag {
 #define PRAVO_DIAG PRAVO_DIAG_ROW
 #include "ir/diagnostics/guards.def"
 #undef PRAVO_DIAG
 
-// Whether it says that a destroyed object is still wanted. Every view of a plan repeats these, with their help.
-inline bool reports_loss(std::string_view id) {
+// The kind with this id, if it says that a destroyed object is still wanted. Every view of a plan repeats these.
+inline std::optional<DiagnosticKind> kind_of_loss(std::string_view id) {
   for (const DiagnosticKind kind : {ProtectedDestroy.kind, ImportDestroyed.kind, MoveUnmatched.kind, MoveMissing.kind,
-                                    MoveReplaced.kind, DestroyStillUsed.kind})
-    if (id == diagnostic_id(kind)) return true;
-  return id == "module-key-changed";
+                                    MoveReplaced.kind, DestroyStillUsed.kind, ModuleKeyChanged.kind})
+    if (id == diagnostic_id(kind)) return kind;
+  return std::nullopt;
 }
+inline bool reports_loss(std::string_view id) { return kind_of_loss(id).has_value(); }
 }  // namespace pravo::diag

@@ -234,6 +234,17 @@ bool apply_and_report(Run& run, const RunRequest& request, const runtime::Plan& 
   return result.ok && !result.interrupted;
 }
 
+void repeat_losses(Run& run, const runtime::Plan& plan) {
+  Diagnostics diags;
+  for (const runtime::PlanFinding& finding : plan.review.findings)
+    if (const auto kind = diag::kind_of_loss(finding.id); kind && *kind != diag::ProtectedDestroy.kind) {
+      Diagnostic loss(*kind, {});
+      loss.message = printable(finding.message);
+      diags.add(std::move(loss)).address(printable(finding.address));
+    }
+  if (!diags.empty()) run.host().listener.report(run.compilation(), diags);
+}
+
 // Without the option, a saved plan is applied as it was approved, as in Terraform and in earlier releases.
 bool accepts_upstream_outputs(Run& run, const RunRequest& request, const runtime::Plan& plan) {
   Diagnostics found;
@@ -350,9 +361,7 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
             printable(fmt::format("pre-flight finding of the plan for `{}`: {}", result.address, result.message)));
     for (const std::string& address : plan.review.protected_destroys)
       host.listener.warning(fmt::format("this plan destroys `{}`, which had `prevent_destroy`", printable(address)));
-    for (const runtime::PlanFinding& finding : plan.review.findings)
-      if (diag::reports_loss(finding.id) && finding.id != diagnostic_id(diag::ProtectedDestroy.kind))
-        host.listener.warning(printable(finding.text()));
+    repeat_losses(run, plan);
     tell_policies(run);
     host.listener.applying(plan);
     return apply_and_report(run, request, plan);
