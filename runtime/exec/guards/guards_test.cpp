@@ -121,11 +121,11 @@ TEST_CASE("nothing is built on an object whose refresh was ignored") {
 
 TEST_CASE("an object without a name is renamed only with a neighbour") {
   const std::vector<std::pair<Rows, bool>> table = {
-      {{{Delete, "t.child", "id=2 parent=1"}, {Create, "t.b", "", "id=? parent=?"}}, true},
-      {{{Delete, "t.child", "id=2 parent=7"}, {Create, "t.b", "", "id=? parent=?"}}, false},
-      {{{Delete, "t.child", "id=2 parent=1"}, {Create, "t.d", "", "id=? parent=?"}}, false},
-      {{{Delete, "t.child[0]", "id=2 parent=1"}, {Create, "t.b[1]", "", "id=? parent=?"}}, false},
-      {{{Delete, "t.one", "id=2 parent=1"}, {Delete, "t.two", "id=3 parent=1"}, {Create, "t.b", "", "id=? parent=?"}},
+      {{{Delete, "t.child", "id=4 parent=1"}, {Create, "t.b", "", "id=? parent=?"}}, true},
+      {{{Delete, "t.child", "id=4 parent=7"}, {Create, "t.b", "", "id=? parent=?"}}, false},
+      {{{Delete, "t.child", "id=4 parent=1"}, {Create, "t.d", "", "id=? parent=?"}}, false},
+      {{{Delete, "t.child[0]", "id=4 parent=1"}, {Create, "t.b[1]", "", "id=? parent=?"}}, false},
+      {{{Delete, "t.one", "id=4 parent=1"}, {Delete, "t.two", "id=3 parent=1"}, {Create, "t.b", "", "id=? parent=?"}},
        false},
       {{{Delete, "s.used", "id=2"}, {Create, "s.key", "", "id=?"}}, true},
       {{{Delete, "s.used", "id=3"}, {Create, "s.key", "", "id=?"}}, false},

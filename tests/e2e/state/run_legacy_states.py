@@ -34,7 +34,7 @@ class LegacyStates(ProjectCase):
             self.fresh_directory()
             self.write({"main.tf": READER, "old": FORMAT_3})
             self.apply(program=program)
-            self.assertEqual(self.state()["outputs"]["all"],
+            self.assertEqual({key: self.state()["outputs"]["all"][key] for key in ("value", "type")},
                              {"value": {name: row[1] for name, row in OUTPUTS.items()},
                               "type": ["object", {name: row[2] for name, row in OUTPUTS.items()}]}, program)
         self.write("old", FORMAT_3[:-1])

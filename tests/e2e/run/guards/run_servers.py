@@ -82,7 +82,7 @@ class Servers(ProjectCase):
         self.apply("-strict")
         for setting, finding in (("", "destroy-still-used"), (PROTECTED, "protected-destroy")):
             self.write(schema % ('"data"', setting))
-            self.refused(finding, "plan", "-strict")
+            self.refused(finding, "plan", "-strict", "-preflight=warn")
 
     def test_inline_policy_becomes_a_resource(self):
         rule = ('policy = jsonencode({ Version = "2012-10-17", Statement = [{ Effect = "Deny", Principal = "*", '

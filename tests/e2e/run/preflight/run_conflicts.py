@@ -109,16 +109,16 @@ class SamePlan(Depot):
         self.write(item("a", "y", CREATE_FIRST))
         self.assertEqual(self.plan().findings, [])
 
-    def test_a_rename_needs_no_warning_and_gets_a_hint(self):
+    def test_a_rename_is_no_conflict_and_gets_a_hint(self):
         plan = self.change(item("old", "x"), item("a", "x"))
-        self.assertEqual(plan.findings, [])
+        self.assertEqual(plan.findings, [("warning", "move-missing", "depot_item.old")])
         self.says("plan", "from = depot_item.old")
         self.write("moved.tf", "moved {\n from = depot_item.old\n to = depot_item.a\n}\n")
         self.assertEqual(self.plan().findings, [])
 
     def test_a_dependency_frees_the_name_first(self):
         after = item("b", "y") + item("a", "x", "depends_on = [depot_item.b]")
-        self.assertEqual(self.change(item("b", "x"), after).findings, [])
+        self.assertEqual(self.change(item("b", "x"), after).findings, [("warning", "move-missing", "depot_item.b")])
         self.apply()
 
     def test_a_forgotten_object_keeps_its_name(self):

@@ -24,6 +24,11 @@ def layout(rng, kind, names):
             + item(third, "each.value", f"for_each = {json.dumps(keyed)}", kind))
 
 
+def of_preflight(plan):
+    """A name that changes hands also loses its object, which the safeguards report."""
+    return [finding for finding in plan.findings if finding[1] != "move-missing"]
+
+
 class Handovers(Depot):
     """A second create of an item fails. That of a blob overwrites it. No rule names a kind."""
 
@@ -39,7 +44,7 @@ class Handovers(Depot):
                 self.write(layout(rng, kind, names))
                 plan = self.plan("-out=saved", *rng.choice([(), ("-preflight=off",), ("-refresh=false",)]))
                 self.apply(f"-parallelism={rng.choice([1, 10])}", "saved")
-                self.assertEqual((plan.findings, self.objects()), ([], sorted(names)), (kind, step))
+                self.assertEqual((of_preflight(plan), self.objects()), ([], sorted(names)), (kind, step))
 
     def test_the_create_does_not_follow_a_failed_destroy(self):
         for name in ("one", "ONE", "terraform_data.later.output"):
@@ -68,7 +73,7 @@ class Handovers(Depot):
         self.write(item("a", "one", FAILING + 'count = 1\n zone = "east"'))
         self.apply()
         self.write(item("a", "one", FAILING + "count = 0") + item("b", "one", 'zone = "west"'))
-        self.assertEqual(self.plan().findings, [])
+        self.assertEqual(of_preflight(self.plan()), [])
         self.apply(code=1)
         self.assertEqual(self.calls("create"), [])
 
@@ -90,9 +95,9 @@ class Handovers(Depot):
                 address = f"depot_{kind}.{label}"
                 self.write(item(label, "one", FIRST + more, kind) + user(address))
                 plan = self.plan(code=1)
-                self.assertEqual(plan.findings, [("error", "already-exists", address)])
+                self.assertEqual(of_preflight(plan), [("error", "already-exists", address)])
                 self.assertEqual(list(plan.statuses.values()), ["failed"])
-                self.assertEqual(self.plan("-preflight=warn").findings, [("warning", "already-exists", address)])
+                self.assertEqual(of_preflight(self.plan("-preflight=warn")), [("warning", "already-exists", address)])
 
     def test_names_shift_along_instances_that_are_created_first(self):
         for names in ("abc", "bcd"):

@@ -62,7 +62,8 @@ class Vault(ServerCatalogue):
         for paths, refused in (("bc", [0, 1]), ("xabc", [1, 2, 3])):
             self.project.write("main.tf.json", text.replace('"abc\\', f'"{paths}\\'))
             self.assertEqual(self.pravoc("plan", code=1).findings,
-                             [("error", "already-exists", f"vault_mount.it[{n}]") for n in refused])
+                             [("error", "already-exists", f"vault_mount.it[{n}]") for n in refused] +
+                             [("warning", "move-missing", "vault_mount.it[2]")] * (paths == "bc"))
 
     def test_a_path_beside_a_mount_is_free(self):
         self.vault.call("POST", "sys/mounts/team/a", {"type": "kv"})
