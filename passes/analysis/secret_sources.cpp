@@ -21,7 +21,10 @@ bool may_bring_secret(const Program& program, const ModuleBody& body, InstId id,
     return !function || function_info(*function).purity == Purity::Files ||
            function_info(*function).content == ResultContent::Parsed;
   }
-  if (inst.kind == OpKind::Resource) return is_suspect(body.resources[inst.payload].name);
+  if (inst.kind == OpKind::Resource) {
+    const ResourceInfo& info = body.resources[inst.payload];
+    return suspicion_of_attribute(program.text(info.type), program.text(info.name), "result") > Suspicion::None;
+  }
   for (uint32_t i = 0; inst.kind == OpKind::Object && i < inst.operand_count; ++i) {
     // `key = each.key` repeats a part of an address.
     const bool is_key = body.inst(body.operand(id, i)).kind == OpKind::Key;
