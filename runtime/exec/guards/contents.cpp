@@ -16,10 +16,10 @@ bool has_path_as_id(const InstanceChange& outer) {
 }
 
 // As `namespace = "shop"` names the `kubernetes_namespace_v1` with that id.
-bool names_container(const InstanceObject& record, const InstanceChange& outer) {
+bool names_container(const Value& inner, const InstanceChange& outer) {
   const std::string_view type = preflight::without_first_version(outer.address.resource.type);
   bool is_named = false;
-  record.value.value_or(Value()).walk([&](std::span<const PathStep> path, const Value& part) {
+  inner.walk([&](std::span<const PathStep> path, const Value& part) {
     is_named |= !path.empty() && path.back().name.view() == type.substr(type.rfind('_') + 1) &&
                 part.kind() == ValueKind::String && part.as_string() == id_of(outer.before);
     return !is_named;
@@ -58,7 +58,8 @@ class ContentSearch {
     const NodeIndex block = declared_block(with_.graph, where.resource);
     // Vault gives each mount an accessor.
     const bool is_inside =
-        names_container(record, outer) || (has_path_as_id(outer) && outer.before.find("accessor") != nullptr);
+        names_container(change != nullptr ? change->before : record.value.value_or(Value()), outer) ||
+        (has_path_as_id(outer) && outer.before.find("accessor") != nullptr);
     const auto object = [&](Objection::Kind kind) {
       verdict.objections.push_back({kind, false, with_.range_of(outer), where.to_string()});
     };
@@ -68,11 +69,8 @@ class ContentSearch {
         object(Objection::Kind::ProtectedContent);
       return;
     }
-    const bool is_claimed =
-        change != nullptr && (change->is_import() || change->has_moved() || is_forget(change->action));
-    if (is_inside && with_.plan.mode == PlanMode::Normal &&
-        (is_claimed || (block != kNoNode && outer.action == Action::Delete)))
-      object(Objection::Kind::Content);
+    const bool is_kept = block != kNoNode || (change != nullptr && is_forget(change->action));
+    if (is_inside && is_kept && with_.plan.mode == PlanMode::Normal) object(Objection::Kind::Content);
   }
 
   // By its record, or through the block that takes the other's place.

@@ -144,6 +144,7 @@ class RenameSearch {
       if (is_kept_by_move) add_anchor({&ends_.back(), &ends_.back()});
     }
     const bool has_generated = std::ranges::any_of(ends_, is_generated);
+    if (has_generated) add_users_with_unknown_names();
     for (const InstanceChange& change : with.plan.changes) {
       if (change.action == Action::Delete || change.action == Action::NoOp) {
         for (const std::string_view text : handles_of(change.before, own_name(change.before)))
@@ -317,8 +318,9 @@ class RenameSearch {
     const std::vector<Str> values = generated_values(pair.first->keys);
     Switch found = Switch::None;
     for (auto [at, end] = staying_users_.equal_range(pair.first->resource().static_text()); at != end; ++at)
-      if (const End& user = *at->second.first; found != Switch::InPlace && depends_on(user, *pair.second))
-        found = std::max(found, switch_from(values, user.keys.value, user.change->after));
+      if (const auto [user, next] = at->second; found != Switch::InPlace && depends_on(*next, *pair.second))
+        found = std::max(found, std::min(user == next ? Switch::InPlace : Switch::InDocument,
+                                         switch_from(values, user->keys.value, next->change->after)));
     // Under other keys, one tenant has left a shared document and another has joined it.
     const auto before = instance_keys(*pair.first);
     const auto after = instance_keys(*pair.second);
@@ -326,6 +328,18 @@ class RenameSearch {
         before != after && std::ranges::equal(before, after, {}, &InstanceKey::kind, &InstanceKey::kind);
     if (found == Switch::InPlace || (found == Switch::InDocument && !has_other_keys)) switched_.insert(pair);
     return found == Switch::InPlace;
+  }
+
+  // A name with a random suffix is unknown in the create, so nothing else links such an object to its successor.
+  void add_users_with_unknown_names() {
+    std::map<NameScope, std::map<std::string, const End*>> creates;  // one for each block
+    for (const End& end : ends_)
+      if (end.change->action == Action::Create && end.keys.is_remote && end.keys.name.empty())
+        creates[name_scope(*end.change)].emplace(end.resource().static_text(), &end);
+    for (const End& old : ends_)
+      if (can_move(*old.change) && !old.keys.name.empty())
+        for (const auto& [block, create] : creates[name_scope(*old.change)])
+          if (fits_plan(old.keys.value, create->keys.value)) add_user({&old, create}, staying_users_);
   }
 
   void add_unpaired_switches() {

@@ -67,8 +67,10 @@ class VerdictText {
   static constexpr std::string_view kToDestroy = "to destroy it with its contents";
 
   void advise(Diagnostics::Builder report, const std::string& to_keep, std::string_view otherwise = kToDestroy) const {
+    const std::string path(superseded_path(destroy_.address.resource.name));
     report.address(objection_.kind == Objection::Kind::Import ? other_ : address_)
-        .help(fmt::format("{}; {}, pass `-allow-destroy={}`", to_keep, otherwise, shell_word(address_)));
+        .help(fmt::format("{}; {}, pass `-allow-destroy={}`", to_keep, otherwise,
+                          shell_word(path.empty() ? address_ : path)));
   }
 
   std::string how_to_forget() const {

@@ -65,6 +65,11 @@ class Servers(ProjectCase):
         self.apply()
         self.refused("protected-destroy", "plan", "-strict", "-replace=vault_mount.a")
 
+    def test_secret_in_a_replaced_mount(self):
+        self.deploy(stores.Vault, mount() + secret("kv"))
+        self.write(mount("a", "seal_wrap = true") + secret("kv"))
+        self.refused("destroy-still-used", "plan", "-strict")
+
     def test_secret_of_another_tenant(self):
         text = 'variable "name" {}\n' + mount(path="${var.name}") + resource("random_password.p", "length = 20")
         text += resource("vault_kv_secret_v2.s", "mount = vault_mount.a.id", 'name = "database"',

@@ -83,6 +83,14 @@ class Verdicts(Depot):
         self.write("keep.tf", moved("random_password.a", "random_password.b"))
         self.keeps_all()
 
+    def test_a_name_with_a_random_suffix(self):
+        text = resource("random_id.LABEL", "byte_length = 4") + item("LABEL", '"x-${random_id.LABEL.hex}"')
+        self.change(text.replace("LABEL", "a"), text.replace("LABEL", "b"))
+        self.says("plan -strict", "creates `random_id.b`, which resembles it", code=1)
+        self.write("keep.tf", moved("random_id.a", "random_id.b"))
+        self.pravoc("plan", "-generate-moves-out=moves.tf")
+        self.keeps_all()
+
     def test_an_object_at_two_addresses(self):
         self.change(item("a", "x"), item("b", "x"))
         self.pravoc("import", "depot_item.b", "x")
@@ -94,6 +102,7 @@ class Verdicts(Depot):
         rules = RULES.replace('["depot_item.name"]', '["depot_item.name", "depot_kind.name"]')
         for imports_first in (False, True):
             self.change(spec(field("a", kind="kind")), spec(field("a")), rules)
+            self.pravoc("plan", "-strict", *shlex.split(last_quoted(offered(self.pravoc("plan"), "pass `{}`"))))
             self.exists("x")
             if imports_first:
                 self.pravoc("import", "a", "x")
