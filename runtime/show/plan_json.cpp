@@ -7,7 +7,7 @@
 #include "runtime/show/invocations.h"
 #include "runtime/show/json_parts.h"
 #include "runtime/show/show.h"
-#include "runtime/state/cue/json_members.h"
+#include "runtime/support/json_members.h"
 
 namespace pravo::runtime {
 

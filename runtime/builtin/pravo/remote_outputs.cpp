@@ -12,10 +12,10 @@
 #include "ir/schema/builtin_schemas.h"
 #include "ir/value/json_codec.h"
 #include "runtime/state/cue/file_names.h"
-#include "runtime/state/cue/json_members.h"
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/json_fields.h"
+#include "runtime/support/json_members.h"
 
 namespace pravo::builtin {
 

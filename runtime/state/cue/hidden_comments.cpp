@@ -1,7 +1,7 @@
 #include "runtime/state/cue/hidden_comments.h"
 
-#include "runtime/state/cue/json_members.h"
 #include "runtime/support/json_fields.h"
+#include "runtime/support/json_members.h"
 
 namespace pravo::runtime {
 

@@ -3,9 +3,9 @@
 #include "ir/base/encoding.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/state/cue/cue_data.h"
-#include "runtime/state/cue/json_members.h"
 #include "runtime/state/cue/records.h"
 #include "runtime/state/state_text.h"
+#include "runtime/support/json_members.h"
 
 namespace pravo::runtime {
 

@@ -4,10 +4,10 @@
 #include "runtime/state/cue/cue_data.h"
 #include "runtime/state/cue/file_bundle.h"
 #include "runtime/state/cue/file_names.h"
-#include "runtime/state/cue/json_members.h"
 #include "runtime/state/cue/records.h"
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/support/json_fields.h"
+#include "runtime/support/json_members.h"
 
 namespace pravo::runtime {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "runtime/state/cue/json_members.h"
+#include "runtime/support/json_members.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::cli {

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "runtime/state/cue/json_members.h"
+#include "runtime/support/json_members.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
 

@@ -1,4 +1,4 @@
-// Builds the JSON text that append_cue_value() and append_cue_file() lay out.
+// Builds JSON text without spaces.
 #pragma once
 
 #include <cstdint>
@@ -37,6 +37,7 @@ class JsonMembers {
     if (value) raw(name, "true");
   }
 
+  bool empty() const { return members_.empty(); }
   std::string object() const { return "{" + members_ + "}"; }
 
  private:
