@@ -18,6 +18,7 @@
 #include "runtime/builtin/terraform/provider.h"
 #include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/apply/apply_walk.h"
+#include "runtime/exec/apply/built_files.h"
 #include "runtime/exec/apply/contents_check.h"
 #include "runtime/exec/apply/name_handovers.h"
 #include "runtime/exec/guards/guards.h"
@@ -371,6 +372,7 @@ bool check_apply(const RunContext& context, const provider::Registry& providers,
   else if (plan.prior.serial != current.serial || (plan.prior.lineage.empty() && !current.empty()))
     diags.emit({}, diag::PlanStale);
   if (diags.error_count() > errors || !verify_plan(plan, {}, diags)) return false;
+  check_built_files(context, plan, diags);
 
   const ModuleBody& root = context.program.body(ModuleId(0));
   auto given = [&](NameId name) {
