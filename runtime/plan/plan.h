@@ -96,6 +96,8 @@ struct Plan {
   PreflightResults preflight;
   std::vector<std::string> hidden_outputs;  // as in RunContext
   std::vector<std::string> same_endpoints;  // provider configurations that satisfy has_same_endpoint()
+  // In a plan of several roots: hash_of_server() for each provider instance that has one. It is not saved.
+  std::map<std::string, size_t> servers;
   // Those that may come out differently at apply, as when they read files: by address of the resource or module call.
   std::map<std::string, PlannedExpansion> expansions;
   // Outputs of called modules that have a value, known or not, by the module's address. A destroy needs none.

@@ -27,6 +27,7 @@ class PlanBuilder {
   void add_drift(InstanceChange drift) { plan_.drift.push_back(std::move(drift)); }
   void add_output(OutputChange change) { plan_.outputs.push_back(std::move(change)); }
   void add_invocation(ActionInvocation invocation) { plan_.invocations.push_back(std::move(invocation)); }
+  void set_server(const std::string& provider, size_t hash) { plan_.servers[provider] = hash; }
   void add_generated(GeneratedConfig config) { plan_.generated.push_back(std::move(config)); }
 
   void set_secret_flow(std::shared_ptr<SecretFlow> flow) { plan_.secret_flow = std::move(flow); }

@@ -4,7 +4,6 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/guards/renames.h"
-#include "runtime/exec/guards/verdicts.h"
 #include "runtime/testing/plan_fixture.h"
 
 namespace pravo::runtime {
@@ -70,24 +69,6 @@ TEST_CASE("strict makes likely harm an error, unless its destroy is allowed") {
     t.options.allowed_destroys = {TargetAddress::parse(allowed, t.plan.addresses()).value_or(TargetAddress())};
     const std::string expected = findings;
     CHECK(t.findings() == expected);
-  }
-}
-
-TEST_CASE("a plan objects to the destroys of another, but a name or an id is no proof there") {
-  const std::vector<std::pair<testing::ChangeRow, size_t>> table = {
-      {{NoOp, "t.a", "id=1 name=x", "id=1 name=x", "import"}, 1},
-      {{NoOp, "t.a", "id=2 name=y", "id=2 name=y", "import"}, 0},
-      {{Create, "t.a", "", "id=? name=x"}, 1},
-      {{Create, "t.a", "", "id=? name=y"}, 0}};
-  for (const auto& row : table) {
-    Guarded giver({{Delete, "t.old", "id=1 name=x"}});
-    Guarded taker({row.first});
-    const std::vector<FinishedPlan> plans{giver.finished(), taker.finished()};
-    const std::vector<Verdict> verdicts = judge_destroys(plans);
-    REQUIRE(verdicts.size() == 1);
-    CHECK(verdicts[0].objections.size() == row.second);
-    for (const Objection& objection : verdicts[0].objections)
-      CHECK((objection.plan == &plans[1] && !objection.is_proved));
   }
 }
 

@@ -34,17 +34,15 @@ void object_for_imports(const FinishedPlan& with, std::span<Verdict> verdicts) {
     for (Verdict& verdict : verdicts) {
       const ObjectKeys& old = verdict.keys;
       const auto object = [&](Objection::Kind kind, bool is_proved) {
-        verdict.objections.push_back(
-            {kind, is_proved, with.range_of(import), import.address.to_string(), &import, &with});
+        verdict.objections.push_back({kind, is_proved, with.range_of(import), import.address.to_string(), &import});
       };
       if (verdict.destroy == &import) {
         if (old.is_remote && import.reason != ActionReason::ReplaceByRequest)
           object(Objection::Kind::ReplacedImport, true);
-      } else if (is_specification && verdict.plan == &with && verdict.destroy->action == Action::Delete &&
-                 !old.id.empty() && keys.provider == old.provider && keys.type == old.type &&
-                 import.import.id == old.id) {
+      } else if (is_specification && verdict.destroy->action == Action::Delete && !old.id.empty() &&
+                 keys.provider == old.provider && keys.type == old.type && import.import.id == old.id) {
         object(Objection::Kind::Import, true);
-      } else if (const Sameness same = sameness(verdict, with, keys); old.is_remote && same >= Sameness::Possible) {
+      } else if (const Sameness same = sameness(verdict.keys, keys); old.is_remote && same >= Sameness::Possible) {
         object(Objection::Kind::Import, same == Sameness::Certain);
       }
     }

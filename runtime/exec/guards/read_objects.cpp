@@ -21,20 +21,24 @@ void object_for_reads(const FinishedPlan& with, std::span<Verdict> verdicts) {
     keys.claim.clear();
     for (auto at = first; at != last; ++at) {
       Verdict& verdict = *at->second;
-      const Sameness same = sameness(verdict, with, keys);
+      const Sameness same = sameness(verdict.keys, keys);
       // A read that waits for the apply has only its arguments, and some data sources have no id.
       const bool has_name = keys.id.empty() && same == Sameness::Unknown && !keys.name.empty() &&
                             keys.name == verdict.keys.name && keys.provider == verdict.keys.provider;
       if (same < Sameness::Possible && !has_name) continue;
       if (verdict.destroy->action == Action::Delete ||
-          have_other_names(verdict.keys, verdict.plan->identifier().after(*verdict.destroy)))
-        verdict.objections.push_back({Objection::Kind::Read, same == Sameness::Certain, with.range_of(read),
-                                      read.address.to_string(), nullptr, &with});
+          have_other_names(verdict.keys, identifier.after(*verdict.destroy)))
+        verdict.objections.push_back(
+            {Objection::Kind::Read, same == Sameness::Certain, with.range_of(read), read.address.to_string()});
     }
   };
-  for (const InstanceChange& change : with.plan.changes)
-    if (change.action == Action::Read) compare(change);
-  for (const StateResource* resource : with.plan.prior.address_order())
+  for_each_read(with.plan, compare);
+}
+
+void for_each_read(const Plan& plan, llvm::function_ref<void(const InstanceChange&)> visit) {
+  for (const InstanceChange& change : plan.changes)
+    if (change.action == Action::Read) visit(change);
+  for (const StateResource* resource : plan.prior.address_order())
     for (const StateInstance& instance : resource->instances) {
       if (resource->address.mode != ResourceMode::Data || !instance.current) continue;
       InstanceChange read;
@@ -42,7 +46,7 @@ void object_for_reads(const FinishedPlan& with, std::span<Verdict> verdicts) {
       read.provider = resource->provider;
       read.provider_key = instance.current->provider_key;
       read.after = instance.current->value.value_or(Value());
-      compare(read);
+      visit(read);
     }
 }
 

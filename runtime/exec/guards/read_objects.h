@@ -6,5 +6,7 @@
 namespace pravo::runtime {
 
 void object_for_reads(const FinishedPlan& with, std::span<Verdict> verdicts);
+// The data sources that the plan has read, and those that its apply will read. The result is in `after`.
+void for_each_read(const Plan& plan, llvm::function_ref<void(const InstanceChange&)> visit);
 
 }  // namespace pravo::runtime

@@ -45,11 +45,10 @@ bool has_unknown_argument(const ObjectKeys& keys) {
 }
 
 // What find_renames() cannot pair, since no move would join the two.
-bool resembles_beyond_move(const Verdict& verdict, const FinishedPlan& with, const InstanceChange& create,
-                           const ObjectKeys& keys) {
+bool resembles_beyond_move(const Verdict& verdict, const InstanceChange& create, const ObjectKeys& keys) {
   const ObjectKeys& old = verdict.keys;
-  const bool could_move = verdict.plan == &with && old.type == keys.type && verdict.destroy->action == Action::Delete &&
-                          create.action == Action::Create;
+  const bool could_move =
+      old.type == keys.type && verdict.destroy->action == Action::Delete && create.action == Action::Create;
   return !could_move && create.action != Action::Update && old.provider == keys.provider && has_same_texts(old, keys) &&
          (old.type != keys.type || !old.name.empty()) && !has_unknown_argument(keys);
 }
@@ -95,20 +94,16 @@ void object_for_creates(const FinishedPlan& with, std::span<Verdict> verdicts) {
     for (const std::string& key : recreation_keys(keys))
       for (auto [at, end] = destroyed.equal_range(key); at != end; ++at) {
         Verdict& verdict = *at->second;
-        const Sameness same = verdict.destroy == &create ? Sameness::Different : sameness(verdict, with, name);
-        if (same < Sameness::Possible &&
-            (same == Sameness::Different || !resembles_beyond_move(verdict, with, create, keys)))
+        const Sameness same = verdict.destroy == &create ? Sameness::Different : sameness(verdict.keys, name);
+        if (same < Sameness::Possible && (same == Sameness::Different || !resembles_beyond_move(verdict, create, keys)))
           continue;
         // An ordinary replacement keeps its name.
         if (verdict.destroy->action != Action::Delete && same != Sameness::Certain &&
-            keeps_name(verdict.keys, verdict.plan->identifier().after(*verdict.destroy)))
+            keeps_name(verdict.keys, identifier.after(*verdict.destroy)))
           continue;
         const Objection objection{Objection::Kind::Create,
                                   same == Sameness::Certain && verdict.keys.location == keys.location,
-                                  with.range_of(create),
-                                  create.address.to_string(),
-                                  &create,
-                                  &with};
+                                  with.range_of(create), create.address.to_string(), &create};
         const auto earlier = std::ranges::find(verdict.objections, objection.kind, &Objection::kind);
         if (earlier == verdict.objections.end())
           verdict.objections.push_back(objection);
@@ -130,12 +125,11 @@ void object_for_second_addresses(const FinishedPlan& with, std::span<Verdict> ve
     for (auto [at, end] = by_id.equal_range(id_of(kept.before)); at != end; ++at) {
       Verdict& verdict = *at->second;
       const ObjectKeys keys = identifier.before(kept);
-      const Sameness same = sameness(verdict, with, keys);
+      const Sameness same = sameness(verdict.keys, keys);
       if (verdict.destroy->deposed.empty() && keys.claim == verdict.keys.claim &&
-          keys.location == verdict.keys.location &&
-          same >= (verdict.plan == &with ? Sameness::Certain : Sameness::Possible))
-        verdict.objections.push_back({Objection::Kind::SecondAddress, same == Sameness::Certain, with.range_of(kept),
-                                      kept.address.to_string(), nullptr, &with});
+          keys.location == verdict.keys.location && same == Sameness::Certain)
+        verdict.objections.push_back(
+            {Objection::Kind::SecondAddress, true, with.range_of(kept), kept.address.to_string()});
     }
   }
 }

@@ -15,10 +15,17 @@ namespace pravo::runtime {
 
 namespace {
 
+bool has_managed_object(const Plan& plan, const std::string& address) {
+  return std::ranges::any_of(plan.changes, [&](const InstanceChange& change) {
+    return change.address.resource.mode == ResourceMode::Managed && !change.before.is_null() && !change.is_import() &&
+           change.address.to_string() == address;
+  });
+}
+
 class VerdictText {
  public:
-  VerdictText(const Verdict& verdict, const Objection& objection, Diagnostics& diags)
-      : with_(*verdict.plan), destroy_(*verdict.destroy), objection_(objection), diags_(diags) {}
+  VerdictText(const FinishedPlan& with, const Verdict& verdict, const Objection& objection, Diagnostics& diags)
+      : with_(with), destroy_(*verdict.destroy), objection_(objection), diags_(diags) {}
 
   void report() {
     using enum Objection::Kind;
@@ -51,7 +58,7 @@ class VerdictText {
         return advise(diags_.emit(range, diag::MoveReplaced, destroy_.previous_address, address_),
                       std::string(kAvoidReplacement));
       case SecondAddress:
-        return report_use(fmt::format("`{}` {}", other_, objection_.is_proved ? "manages too" : "seems to manage too"));
+        return report_use(fmt::format("`{}` manages too", other_));
       case Create:
         return report_create();
       case Read:
@@ -73,29 +80,10 @@ class VerdictText {
                           shell_word(path.empty() ? address_ : path)));
   }
 
-  std::string how_to_forget() const {
-    // The stored state has the object where the last run left it.
-    std::string stored = destroy_.has_moved() ? destroy_.previous_address : address_;
-    if (const std::string path(superseded_path(stored));
-        is_specification_ && !path.empty() && !has_managed_object(path))
-      stored = path;
-    // A `removed` block takes neither one instance, nor a block that is still declared.
-    if (is_specification_ || declared_block(with_.graph, destroy_.address.resource) != kNoNode)
-      return fmt::format("to keep the object, first run `pravoc state rm {}`", shell_word(stored));
-    return fmt::format("to keep the object, forget that address with a `removed` block that has `destroy = false`{}",
-                       address_.find('[') == std::string::npos ? "" : " and no instance keys");
-  }
-
-  bool has_managed_object(const std::string& address) const {
-    return std::ranges::any_of(with_.plan.changes, [&](const InstanceChange& change) {
-      return change.address.resource.mode == ResourceMode::Managed && !change.before.is_null() && !change.is_import() &&
-             change.address.to_string() == address;
-    });
-  }
-
   std::string how_to_keep_import() const {
     if (destroy_.action != Action::Delete || !destroy_.deposed.empty()) return "manage the object at one address only";
-    if (objection_.change->address.resource.type != destroy_.address.resource.type) return how_to_forget();
+    if (objection_.change->address.resource.type != destroy_.address.resource.type)
+      return how_to_forget(with_, destroy_);
     return is_specification_ ? "to keep the object, add `$from` with that address"
                              : "to keep the object, use a `moved` block from that address";
   }
@@ -126,7 +114,7 @@ class VerdictText {
     const std::string_view move = traits_of(destroy_.address.resource).words.move_advice;
     if (is_proposed) return "to keep the object, declare the proposed move";
     if (create.address.resource.type != destroy_.address.resource.type)
-      return fmt::format("{}, and import it as `{}`", how_to_forget(), other_);
+      return fmt::format("{}, and import it as `{}`", how_to_forget(with_, destroy_), other_);
     if (destroy_.action == Action::Delete && create.action == Action::Create)
       return fmt::format("to keep the object, {}", move);
     return fmt::format(
@@ -155,7 +143,7 @@ class VerdictText {
 
   void report_use(const std::string& use) {
     advise(diags_.emit(with_.range_of(destroy_), diag::DestroyStillUsed, address_, use),
-           destroy_.action == Action::Delete ? how_to_forget() : std::string(kAvoidReplacement));
+           destroy_.action == Action::Delete ? how_to_forget(with_, destroy_) : std::string(kAvoidReplacement));
   }
 
   const FinishedPlan& with_;
@@ -169,13 +157,28 @@ class VerdictText {
 
 }  // namespace
 
+std::string how_to_forget(const FinishedPlan& with, const InstanceChange& destroy) {
+  const std::string address = destroy.address.to_string();
+  const bool is_specification = traits_of(destroy.address.resource).path_addresses;
+  // The stored state has the object where the last run left it.
+  std::string stored = destroy.has_moved() ? destroy.previous_address : address;
+  if (const std::string path(superseded_path(stored));
+      is_specification && !path.empty() && !has_managed_object(with.plan, path))
+    stored = path;
+  // A `removed` block takes neither one instance, nor a block that is still declared.
+  if (is_specification || declared_block(with.graph, destroy.address.resource) != kNoNode)
+    return fmt::format("to keep the object, first run `pravoc state rm {}`", shell_word(stored));
+  return fmt::format("to keep the object, forget that address with a `removed` block that has `destroy = false`{}",
+                     address.find('[') == std::string::npos ? "" : " and no instance keys");
+}
+
 void report_wanted_objects(const FinishedPlan& with, Diagnostics& diags) {
   std::set<std::string> modules;
-  for (const Verdict& verdict : judge_destroys({&with, 1}))
+  for (const Verdict& verdict : judge_destroys(with))
     for (const Objection& objection : verdict.objections) {
       if (objection.kind >= Objection::Kind::ReplacedMove && &objection != verdict.objections.data()) break;
       if (objection.old_module.empty() || modules.insert(objection.old_module).second)
-        VerdictText(verdict, objection, diags).report();
+        VerdictText(with, verdict, objection, diags).report();
     }
 }
 

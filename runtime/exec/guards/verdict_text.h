@@ -5,6 +5,8 @@
 
 namespace pravo::runtime {
 
+// "to keep the object, ..."
+std::string how_to_forget(const FinishedPlan& with, const InstanceChange& destroy);
 void report_wanted_objects(const FinishedPlan& with, Diagnostics& diags);
 
 }  // namespace pravo::runtime

@@ -1,4 +1,4 @@
-// Whether the objects that plans destroy are still wanted (docs/decisions/same-object.md).
+// Whether the objects that a plan destroys are still wanted (docs/decisions/same-object.md).
 #pragma once
 
 #include <span>
@@ -30,25 +30,20 @@ struct Objection {
   };
 
   Kind kind;
-  bool is_proved = false;                  // else it is a resemblance
-  SourceRange range{};                     // in the root of `plan`
+  bool is_proved = false;  // else it is a resemblance
+  SourceRange range{};
   std::string address{};                   // of what wants the object; empty if that is ambiguous
   const InstanceChange* change = nullptr;  // of that, if it is a create or an import
-  const FinishedPlan* plan = nullptr;      // that has it; null: the plan of the destroy
   std::string old_module{};                // of ModuleKey
 };
 
 struct Verdict {
-  const FinishedPlan* plan;
   const InstanceChange* destroy;
   preflight::ObjectKeys keys;
   std::vector<Objection> objections{};  // in the order of their kinds; none for an ordinary destroy
 };
 
-// One for each destroy that `-allow-destroy` does not confirm, also that of a replacement, in the order of the plans.
-std::vector<Verdict> judge_destroys(std::span<const FinishedPlan> plans);
-
-// As preflight::sameness(), for an object of any plan.
-preflight::Sameness sameness(const Verdict& verdict, const FinishedPlan& plan, const preflight::ObjectKeys& keys);
+// One for each destroy that `-allow-destroy` does not confirm, also that of a replacement.
+std::vector<Verdict> judge_destroys(const FinishedPlan& with);
 
 }  // namespace pravo::runtime

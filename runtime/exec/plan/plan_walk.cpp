@@ -270,6 +270,8 @@ bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated
       on_demand_ ? missed_object_ : imported != kNoNode && config_of(imported) == configs_.block_of(index);
   if (has_inputs && is_final && !requires_known(index, evaluated)) return false;
   preflight_.provider_configured(config.name, evaluated.value);
+  if (const auto server = options_.upstream == nullptr ? std::nullopt : hash_of_server(evaluated.value))
+    builder_.set_server(config.recorded + config.key.to_string(), *server);
   if (!has_inputs) return true;
   const std::optional<Value> prior = prior_provider_config(config, *evaluated.schema, plan_.prior);
   if (prior && has_same_endpoint(*evaluated.schema, *prior, evaluated.value)) builder_.add_same_endpoint(config.name);

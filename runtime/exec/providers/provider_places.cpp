@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <llvm/ADT/Hashing.h>
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/secret_names.h"
@@ -61,6 +62,19 @@ std::string locating_variables(std::string_view provider, const Environment& env
 }
 
 }  // namespace
+
+std::optional<size_t> hash_of_server(const Value& config) {
+  llvm::hash_code hash(0);
+  bool is_known = true;
+  config.without_deep_marks().walk([&](std::span<const PathStep> path, const Value& part) {
+    const std::string_view name = path.empty() ? "" : path.back().name.view();
+    if (part.is_null() || name.ends_with("tags") || name.ends_with("labels")) return false;
+    is_known = is_known && part.is_known();
+    if (part.is_scalar()) hash = llvm::hash_combine(hash, llvm::StringRef(name), part.hash());
+    return true;
+  });
+  return is_known ? std::optional<size_t>(hash) : std::nullopt;
+}
 
 void ProviderPlaces::configured(ConfigIndex index, const SchemaBlock& schema, const Value& config) {
   if (const auto [entry, added] = entries_.try_emplace(index); added) {

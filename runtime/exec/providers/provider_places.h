@@ -12,6 +12,10 @@
 
 namespace pravo::runtime {
 
+// Within one process, configurations of a provider with equal hashes reach the same objects. Credentials count, since
+// they may select the account, so the hash must not be stored. Nothing if a setting is unknown.
+std::optional<size_t> hash_of_server(const Value& config);
+
 class ProviderPlaces {
  public:
   ProviderPlaces(const RunContext& context, Scheduler& scheduler) : context_(context), scheduler_(scheduler) {}

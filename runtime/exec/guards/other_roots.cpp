@@ -1,0 +1,157 @@
+#include "runtime/exec/guards/other_roots.h"
+
+#include <map>
+
+#include "ir/diagnostics/guards.h"
+#include "ir/diagnostics/preflight.h"
+#include "runtime/exec/guards/read_objects.h"
+#include "runtime/exec/guards/verdict_text.h"
+#include "runtime/show/publication.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+using preflight::ObjectKeys;
+using preflight::Sameness;
+
+// sameness() compares no other attribute.
+Value string_attributes(const Value& object) {
+  std::vector<std::pair<Str, Value>> out;
+  for (size_t i = 0; object.is_compound() && i < object.length(); ++i)
+    if (object.element(i).kind() == ValueKind::String) out.emplace_back(object.key(i), object.element(i));
+  return Value::object(std::move(out));
+}
+
+// Two objects can be the same only if they share one of these.
+std::vector<std::string> search_keys(const ObjectKeys& keys) {
+  std::vector<std::string> out;
+  if (!keys.claim.empty()) out.push_back(keys.claim);
+  for (const std::string* text : {&keys.id, &keys.name})
+    if (!text->empty())
+      out.push_back(
+          fmt::format("{} {}", preflight::without_first_version(keys.type), llvm::StringRef(*text).trim('/').str()));
+  return out;
+}
+
+struct ObjectOfRoot {
+  const RootObjects* root;
+  const RootObject* object;
+};
+
+Sameness sameness_of_roots(const ObjectOfRoot& a, const ObjectOfRoot& b) {
+  const ObjectKeys& one = a.object->keys;
+  const ObjectKeys& other = b.object->keys;
+  const Sameness same = sameness(one, other);
+  if (same == Sameness::Certain || same == Sameness::Different) return same;
+  // Environments repeat each other's names.
+  if (a.root->environment != b.root->environment && !a.root->environment.empty() && !b.root->environment.empty())
+    return Sameness::Unknown;
+  const bool has_its_name = one.claim.empty() || other.claim.empty()
+                                ? one.provider == other.provider && !one.name.empty() && one.name == other.name
+                                : one.claim == other.claim;
+  return has_its_name ? Sameness::Possible : same;
+}
+
+// False if the other root has no objection.
+bool report_wanted_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& wanted, Diagnostics& out) {
+  using enum RootObject::Use;
+  const RootObject& lost = *destroy.object;
+  const RootObject::Use use = wanted.object->use;
+  const Sameness same = sameness_of_roots(destroy, wanted);
+  // That another server has an object of this name is ordinary, unless it appears just now.
+  const bool is_near =
+      use == Import || use == Create || (use == Read && lost.keys.provider == wanted.object->keys.provider);
+  if (same < (is_near ? Sameness::Possible : Sameness::Certain) || (lost.comes_back && use == Read)) return false;
+  const std::string_view verb = use == Import ? "import" : use == Create ? "create" : use == Read ? "read" : "manage";
+  const std::string who =
+      fmt::format("the root `{}` {}", wanted.root->label,
+                  same == Sameness::Certain ? fmt::format("{}s", verb) : fmt::format("seems to {}", verb));
+  Diagnostics found;
+  (use == Create
+       ? found.emit({}, diag::MoveMissing, lost.address,
+                    fmt::format("{} it again as `{}`", who, wanted.object->address))
+       : found.emit({}, diag::DestroyStillUsed, lost.address, fmt::format("{} as `{}`", who, wanted.object->address)))
+      .address(lost.address)
+      .help(fmt::format(
+          "{}{}; to destroy it with its contents, list its address in `allow_destroy` of the `plan` block in "
+          "this root's `pravoc.hcl`",
+          lost.advice, use == Create ? ", and import it in the other root" : ""));
+  if (destroy.root->is_strict || (use == Import && same == Sameness::Certain)) found.set_severity(Severity::Error);
+  out.append(std::move(found));
+  return true;
+}
+
+bool report_created_twice(const ObjectOfRoot& first, const ObjectOfRoot& second, Diagnostics& out) {
+  if (second.object->use != RootObject::Use::Create || first.object->keys.claim.empty() ||
+      sameness(first.object->keys, second.object->keys) != Sameness::Certain)
+    return false;
+  Diagnostics found;
+  found
+      .emit({}, diag::DuplicateIdentity, first.object->address, second.root->label + ": " + second.object->address,
+            "one name")
+      .address(first.object->address);
+  if (!first.root->is_strict) found.set_severity(Severity::Warning);
+  out.append(std::move(found));
+  return true;
+}
+
+}  // namespace
+
+RootObjects list_root_objects(const FinishedPlan& with, const std::string& label) {
+  using enum RootObject::Use;
+  const Plan& plan = with.plan;
+  RootObjects out{label, plan.environment, plan.review.is_strict};
+  preflight::ObjectIdentifier identifier = with.identifier();
+  const auto shown = [&](std::string text) { return without_keys(std::move(text), plan.review.redactions.keys); };
+  const auto add = [&](RootObject::Use use, const InstanceChange& change) {
+    ObjectKeys keys = use == Create || use == Read ? identifier.after(change) : identifier.before(change);
+    // The path of a local file starts at its root.
+    if (!keys.is_remote || keys.source.ends_with("/hashicorp/local") || (use == Keep && keys.claim.empty())) return;
+    const bool comes_back =
+        use == Destroy && is_replace(change.action) && !have_other_names(keys, identifier.after(change));
+    if (use == Read) keys.claim.clear();
+    const auto server = plan.servers.find(keys.provider);
+    keys.provider = server == plan.servers.end() ? label : std::to_string(server->second);
+    keys.schema = nullptr;
+    keys.value = string_attributes(keys.value);
+    out.objects.push_back({use, shown(change.address.to_string()), std::move(keys), comes_back,
+                           use == Destroy ? shown(how_to_forget(with, change)) : ""});
+  };
+  for (const InstanceChange& change : plan.changes) {
+    if (is_destroy(change.action) && !with.options.allows_destroy(change.address)) add(Destroy, change);
+    if (change.is_import())
+      add(Import, change);
+    else if (change.action == Action::Create || is_replace(change.action))
+      add(Create, change);
+    else if (change.action == Action::NoOp || change.action == Action::Update)
+      add(Keep, change);
+  }
+  for_each_read(plan, [&](const InstanceChange& read) { add(Read, read); });
+  return out;
+}
+
+std::vector<Diagnostics> judge_roots(std::span<const RootObjects> roots) {
+  using enum RootObject::Use;
+  std::multimap<std::string, ObjectOfRoot> wanted;
+  // An object gets one finding, so the surest signs come first.
+  for (const RootObject::Use use : {Import, Create, Keep, Read})
+    for (const RootObjects& root : roots)
+      for (const RootObject& object : root.objects)
+        if (object.use == use)
+          for (std::string& key : search_keys(object.keys))
+            wanted.emplace(std::move(key), ObjectOfRoot{&root, &object});
+  const auto judge = [&](const ObjectOfRoot& own, Diagnostics& diags) {
+    const auto report = own.object->use == Destroy ? report_wanted_elsewhere : report_created_twice;
+    for (const std::string& key : search_keys(own.object->keys))
+      for (auto [at, end] = wanted.equal_range(key); at != end; ++at)
+        if (at->second.root != own.root && report(own, at->second, diags)) return;
+  };
+  std::vector<Diagnostics> out(roots.size());
+  for (size_t i = 0; i < roots.size(); ++i)
+    for (const RootObject& object : roots[i].objects)
+      if (object.use == Destroy || object.use == Create) judge({&roots[i], &object}, out[i]);
+  return out;
+}
+
+}  // namespace pravo::runtime
