@@ -22,7 +22,7 @@ class BlockReader {
       : context_(context),
         content_(load::read_body(context, block.body, schema)),
         subject_(std::move(subject)),
-        is_plan_(block.row->name == "plan") {}
+        is_plan_(block.row->name == "plan" || block.row->name == "drift") {}
 
   bool has(std::string_view name) const { return content_.find(name) != nullptr; }
   SourceRange range(std::string_view name) const { return content_.value(name).range(); }

@@ -18,6 +18,10 @@ struct Catalogue {
   std::string_view text;
 
   bool has_names() const { return extension == ".hcl"; }
+  bool is_in(CataloguePart part) const {
+    return part == CataloguePart::Names ? has_names()
+                                        : (part == CataloguePart::Members) == (extension == ".members.hcl");
+  }
 };
 
 constexpr Catalogue kCatalogues[] = {
@@ -86,8 +90,7 @@ PreflightSettings load_preflight_settings(const SourceManager& sources, std::opt
   if (file) own = read_settings_file(sources, *file, names, diags, [](std::string_view /*type*/) { return true; });
   for (const Catalogue& catalogue : kCatalogues) {
     const auto first = types.lower_bound(catalogue.prefix);
-    const bool is_wanted = part == CataloguePart::All || catalogue.has_names();
-    if (!own.skip.empty() || (is_wanted && first != types.end() && first->starts_with(catalogue.prefix)))
+    if (!own.skip.empty() || (catalogue.is_in(part) && first != types.end() && first->starts_with(catalogue.prefix)))
       add_catalogue(
           catalogue, [&](std::string_view type) { return types.contains(type); }, names, out, own.rule_names);
   }
@@ -100,6 +103,7 @@ PreflightSettings load_preflight_settings(const SourceManager& sources, std::opt
   for (auto& [prefix, location] : own.locations) out.locations[prefix] = std::move(location);
   for (auto& [prefix, pattern] : own.late_errors) out.late_errors[prefix] = std::move(pattern);
   for (const auto& [prefix, budget] : own.budgets) out.budgets[prefix] = budget;
+  out.excluded_drift = std::move(own.excluded_drift);
   out.mode = own.mode.value_or(out.mode);
   out.timeout = own.timeout.value_or(out.timeout);
   out.request_timeout = own.request_timeout.value_or(out.request_timeout);

@@ -13,7 +13,8 @@ namespace pravo::settings {
 inline constexpr std::string_view kSettingsFileName = "pravoc.hcl";
 
 // A static check compares only names, so it saves the time for decoding the other files of the catalogue.
-enum class CataloguePart : uint8_t { Names, All };
+// `All` is all that a plan needs, which `Members` is not part of.
+enum class CataloguePart : uint8_t { Names, All, Members };
 
 // `file` is the user's, if there is one. Of the catalogue only the rules for `types` are loaded.
 PreflightSettings load_preflight_settings(const SourceManager& sources, std::optional<FileId> file,

@@ -36,6 +36,7 @@ constexpr auto kReferenceRule =
 constexpr auto kConditionRule = rule_arguments(required("condition"));
 constexpr auto kConflictRule = rule_arguments("data", "arguments", "missing", "contents", "key");
 constexpr auto kContentsRule = rule_arguments("data", "arguments", "missing", required("contents"), "emptied_by");
+constexpr ArgumentRow kMemberRule[] = {required("targets"), required("contents")};
 constexpr auto kUnusedRule = rule_arguments(required("used_by"), "key");
 
 constexpr BlockRow kNameBlocks[] = {{"nesting"}};
@@ -58,7 +59,9 @@ constexpr RuleKindRow kRuleKinds[] = {
     {"must_be_within", Kind::MustBeWithin, {"a `must_be_within` block", kContentsRule, kWithinBlocks}},
     {"must_allow_destroy", Kind::MustAllowDestroy, {"a `must_allow_destroy` block", kConditionRule}},
     {"must_be_unused", Kind::MustBeUnused, {"a `must_be_unused` block", kUnusedRule}},
-    {"must_be_empty", Kind::MustBeEmpty, {"a `must_be_empty` block", kContentsRule, kEmptyBlocks}}};
+    {"must_be_empty", Kind::MustBeEmpty, {"a `must_be_empty` block", kContentsRule, kEmptyBlocks}},
+    {"must_be_managed", Kind::MustBeManaged, {"a `must_be_managed` block", kMemberRule}},
+    {"manages", Kind::Manages, {"a `manages` block", kMemberRule}}};
 
 constexpr ArgumentRow kNestingArguments[] = {required("contents"), {"key"}, {"arguments"}, {"shared_with"}};
 constexpr ArgumentRow kManagedArguments[] = {required("by"), {"key"}, {"prefix"}};
@@ -196,6 +199,10 @@ void read_arguments_of_kind(BlockReader& block, const Variables& variables, Pref
     case Kind::MustBeUnused:
       rule.related = read_targets(block, "used_by");
       rule.key = read_key(block);
+      return;
+    case Kind::MustBeManaged:
+    case Kind::Manages:
+      rule.contents = block.expression("contents", {"value", "self"});
       return;
   }
 }

@@ -21,6 +21,7 @@ constexpr std::string_view kPatternLabel[] = {"pattern"};
 constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"check"},
                                               {"plan"},
+                                              {"drift"},
                                               {"roots", kPatternLabel},
                                               {"backend", kNameLabel},
                                               {"location", kNameLabel},
@@ -33,7 +34,9 @@ constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"must_be_within", kNameLabel},
                                               {"must_allow_destroy", kNameLabel},
                                               {"must_be_unused", kNameLabel},
-                                              {"must_be_empty", kNameLabel}};
+                                              {"must_be_empty", kNameLabel},
+                                              {"must_be_managed", kNameLabel},
+                                              {"manages", kNameLabel}};
 // Each has a reader of its own.
 constexpr ArgumentRow kSettingsArguments[] = {{"accept_version"},  {"dialect"},      {"exclude"},
                                               {"external_states"}, {"public_names"}, {"secret_names"},
@@ -43,6 +46,8 @@ constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_
 constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};
 
 constexpr ArgumentRow kBudgetArguments[] = {{"interval", kRequired}, {"timeout"}};
+constexpr ArgumentRow kDriftArguments[] = {{"exclude"}};
+constexpr BodySchema kDriftBody{"a `drift` block", kDriftArguments};
 constexpr BodySchema kBudgetBody{"a `request_budget` block", kBudgetArguments};
 constexpr BodySchema kSettingsBody{"the settings file", kSettingsArguments, kSettingsBlocks};
 constexpr BodySchema kPreflightBody{"a `preflight` block", kPreflightArguments};
@@ -84,6 +89,9 @@ SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names
       read_preflight(block, out);
     } else if (type == "plan") {
       read_plan_block(context, raw);
+    } else if (type == "drift") {
+      for (auto& [address, range] : BlockReader(context, raw, kDriftBody, "`drift` settings").texts("exclude"))
+        out.excluded_drift.push_back(std::move(address));
     } else if (type == "location") {
       BlockReader block(context, raw, kLocationBody, subject);
       out.locations[name] = {block.text("argument").value_or(""), block.expression("import_id", {"id", "location"})};

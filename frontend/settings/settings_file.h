@@ -23,6 +23,7 @@ struct SettingsFile {
   std::optional<std::chrono::milliseconds> timeout;
   std::optional<std::chrono::milliseconds> request_timeout;
   std::vector<std::pair<std::string, SourceRange>> skip;
+  std::vector<std::string> excluded_drift;
   std::vector<PreflightRule> rules;
   std::vector<std::string> rule_names;  // also of the rules that were left out
   std::map<std::string, LocationRule, std::less<>> locations;

@@ -52,7 +52,10 @@ struct PreflightRule {
     MustBeWithin,
     MustAllowDestroy,
     MustBeUnused,
-    MustBeEmpty
+    MustBeEmpty,
+    // For `drift`: the `contents` of an object must be among those that some object manages.
+    MustBeManaged,
+    Manages
   };
 
   Kind kind = Kind::MustHold;
@@ -93,6 +96,7 @@ struct PreflightRule {
   std::string parent_argument;  // only objects with the same id in this argument are compared
   std::string parent_type;
 
+  bool is_for_drift() const { return kind == Kind::MustBeManaged || kind == Kind::Manages; }
   bool checks_destroy() const {
     return kind == Kind::MustAllowDestroy || kind == Kind::MustBeUnused || kind == Kind::MustBeEmpty;
   }
@@ -120,6 +124,7 @@ struct PreflightSettings {
   // Likewise. Regular expressions: errors of a read that has already found its object.
   std::map<std::string, std::string, std::less<>> late_errors;
   std::map<std::string, RequestBudget> budgets;  // by the start of a type's name
+  std::vector<std::string> excluded_drift;       // addresses, each with an optional attribute
 };
 
 }  // namespace pravo

@@ -75,7 +75,7 @@ TypeRules RuleBook::bind(const ProviderSchema* provider, std::string_view type) 
     out.location = &location->second;
   for (const PreflightRule& rule : settings_.rules)
     for (const RuleTarget& target : rule.targets) {
-      if (target.type != type) continue;
+      if (target.type != type || rule.is_for_drift()) continue;
       BoundRule bound{&rule, &target};
       if (provider != nullptr) {
         bound.data = provider->data_sources.find(rule.data);

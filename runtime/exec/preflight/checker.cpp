@@ -80,6 +80,8 @@ void Checker::check_value(const Case& c) {
     case Kind::MustBeEmpty:
       return check_empty(c);
     case Kind::MustNotExist:
+    case Kind::MustBeManaged:
+    case Kind::Manages:
       break;
   }
 }
