@@ -220,7 +220,7 @@ Plan empty_plan(const RunContext& context, const provider::Registry& providers, 
   plan.reading = options.reading;
   plan.targets = options.targets;
   plan.excludes = options.excludes;
-  plan.created = format_utc(std::chrono::system_clock::now());
+  plan.created = options.timestamp.empty() ? format_utc(std::chrono::system_clock::now()) : options.timestamp;
   plan.workspace = context.workspace;
   plan.dialect = context.program.dialect;
   plan.source_digest = context.source_digest;
@@ -336,6 +336,8 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
   PRAVOC_CHECK(!plan.errored);
   result.state = plan.prior.clone();
   result.state.tags = context.tags;
+  result.state.applies = context.applies;
+  if (context.applies.deployment != plan.prior.applies.deployment) result.state.clear_deployment_marks();
   Diagnostics found;
   if (plan.is_limited() && !plan.is_invoke()) found.emit({}, diag::PartialApply);
   result.is_incomplete = !plan.deferrals.empty();

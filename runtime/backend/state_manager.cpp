@@ -276,6 +276,8 @@ bool StateManager::same_contents(const State& state, StateSchemas& schemas) cons
   other.terraform_version = before->terraform_version = kTerraformVersion;
   // Terraform drops these records without raising the serial.
   for (State* side : {&*before, &other}) {
+    side->applies = {};
+    side->clear_deployment_marks();
     for (auto& [name, output] : side->outputs) output.hidden.clear();
     side->for_each([](StateResource& resource) {
       for (StateInstance& instance : resource.instances) {

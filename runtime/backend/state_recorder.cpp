@@ -20,6 +20,15 @@ void StateRecorder::finish(const std::string& summary) {
   writer_.finish(state_, changed_, diags_);
 }
 
+void StateRecorder::finish_deployment() {
+  state_.applies.deployment.is_finished = changed_ = true;
+  state_.clear_deployment_marks();
+}
+
+void StateRecorder::forget_drift(const InstanceAddress& where) {
+  if (!state_.applies.drift.empty()) state_.applies.drift[where.to_string()].attributes.clear();
+}
+
 // --- the journal
 
 std::optional<StateWriter::Ticket> StateRecorder::note_intent(provider::Provider& provider,

@@ -21,6 +21,9 @@ class StateRecorder {
   // The state cannot be recorded, so nothing more may start.
   bool is_broken() const { return broken_; }
   void set_changed() { changed_ = true; }
+  void finish_deployment();
+  // The object matches its configuration again.
+  void forget_drift(const InstanceAddress& where);
 
   // --- the journal
   // Before the provider is asked. Nothing: it must not be.

@@ -58,6 +58,15 @@ std::string_view check_status_text(CheckStatus status) {
   PRAVOC_UNREACHABLE();
 }
 
+void State::clear_deployment_marks() {
+  for_each([](StateResource& resource) {
+    for (StateInstance& instance : resource.instances) {
+      if (instance.current) instance.current->deployment.clear();
+      for (auto& [key, object] : instance.deposed) object.deployment.clear();
+    }
+  });
+}
+
 State State::clone() const {
   State out;
   out.addresses = addresses;
@@ -69,6 +78,7 @@ State State::clone() const {
   out.checks = checks;
   out.transactions = transactions;
   out.tags = tags;
+  out.applies = applies;
   for (const auto& [text, resource] : resources_)
     out.resources_.emplace(text, std::make_unique<StateResource>(*resource));
   return out;

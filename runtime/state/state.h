@@ -16,6 +16,7 @@
 #include "ir/schema/schema.h"
 #include "ir/value/value.h"
 #include "runtime/provider/terraform_version.h"
+#include "runtime/state/apply_records.h"
 #include "runtime/state/recorded_tag.h"
 #include "runtime/state/transaction.h"
 
@@ -47,6 +48,8 @@ struct InstanceObject {
   InstanceKey provider_key;
   // Which parts were hidden from reviews at the last apply (ValueRedactor::record()). Empty: that is not known.
   std::string hidden;
+  // The id of the change set that has created or updated it, until that one is finished.
+  std::string deployment;
 };
 
 struct StateInstance {
@@ -113,6 +116,7 @@ class State {
   std::vector<Transaction> transactions;  // oldest first; StateManager maintains them
   std::string unconfirmed;  // their list, if the backend stores nothing beside it; StateManager maintains it
   std::optional<std::vector<RecordedTag>> tags;  // of the last apply of a specification, if that is known
+  ApplyRecords applies;
 
   // Resources by address text; sorted output is sorted_resources().
   StateResource* find(const ResourceAddress& address);
@@ -147,6 +151,8 @@ class State {
   void prune(const InstanceAddress& address);
   // Takes out every instance without objects and every resource without instances; before a state is written or shown.
   void compact();
+  // Empties InstanceObject::deployment everywhere.
+  void clear_deployment_marks();
 
  private:
   std::unordered_map<std::string, std::unique_ptr<StateResource>> resources_;

@@ -35,6 +35,8 @@ class StateParser {
         state.lineage = read_optional_text(reader_);
       else if (key == "pravo_unconfirmed")
         state.unconfirmed = read_optional_text(reader_);
+      else if (key == "pravo_applies")
+        state.applies = parse_apply_records(read_optional_text(reader_));
       else if (key == "outputs")
         read_outputs(state);
       else if (key == "resources")
@@ -214,6 +216,8 @@ class StateParser {
         object.create_before_destroy = read_flag(reader_);
       } else if (key == "prevent_destroy") {
         object.prevent_destroy = read_flag(reader_);
+      } else if (key == "pravo_deployment") {
+        object.deployment = read_text(reader_);
       } else if (key == "pravo_hidden") {
         object.hidden = read_text(reader_);
       } else if (key == "skip_destroy") {

@@ -160,6 +160,7 @@ void write_object(Writer& w, const InstanceKey& key, std::string_view deposed, c
   // Terraform and OpenTofu ignore it (docs/decisions/recorded-protection.md).
   if (object.prevent_destroy) w.flag("prevent_destroy");
   if (!object.hidden.empty()) w.member("pravo_hidden", object.hidden);
+  if (!object.deployment.empty()) w.member("pravo_deployment", object.deployment);
   w.close('}');
 }
 
@@ -270,6 +271,7 @@ void write_state(Writer& w, const State& state, StateSchemas& schemas) {
   w.member("serial", state.serial);
   w.member("lineage", state.lineage);
   if (!state.unconfirmed.empty()) w.member("pravo_unconfirmed", state.unconfirmed);
+  if (const std::string text = format_apply_records(state.applies); !text.empty()) w.member("pravo_applies", text);
   w.key("outputs");
   w.open('{');
   for (const auto& [name, output] : state.outputs) {

@@ -57,7 +57,9 @@ void ApplyWalk::apply() {
   // The other modes check these when they walk the configuration.
   if (plan_.mode != PlanMode::Normal && graph_.orders_instances() && !accepts_inputs()) return;
   // What moved and what was imported is in the plan's prior state already.
-  if (!state_.begin(!only_looks_ && changes_objects(plan_), plan_.is_ahead || context_.tags_are_new)) return;
+  const bool is_ahead =
+      plan_.is_ahead || context_.tags_are_new || context_.applies.deployment != plan_.prior.applies.deployment;
+  if (!state_.begin(!only_looks_ && changes_objects(plan_), is_ahead)) return;
   for (const InstanceChange& change : plan_.changes)
     if (change.is_import()) ++result_.imported;
   result_.forgotten += state_.forget_objects(plan_, /*destroys_pending=*/true);
@@ -80,6 +82,7 @@ void ApplyWalk::apply() {
   if (context_.stopping()) result_.interrupted = true;
   if (result_.interrupted) diags_.emit({}, diag::Interrupted);
   result_.forgotten += state_.forget_objects(plan_, /*destroys_pending=*/result_.interrupted || diags_.has_errors());
+  if (!context_.deployment.empty() && !diags_.has_errors() && !result_.is_incomplete) state_.finish_deployment();
   state_.finish(fmt::format("{} added, {} changed, {} destroyed", result_.added, result_.changed, result_.destroyed));
 }
 
@@ -399,6 +402,8 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
       object.hidden = either_record(before->hidden, object.hidden);
     }
     object.tainted = output.tainted;
+    if (good) object.deployment = context_.deployment;
+    if (good) state_.forget_drift(change.address);
     object.provider_key = change.provider_key;
     object.private_data = std::move(output.private_data);
     output.identity.record_in(object);

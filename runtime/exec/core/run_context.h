@@ -19,6 +19,7 @@
 #include "runtime/interp/source_compiler.h"
 #include "runtime/plan/plan_kind.h"
 #include "runtime/provider/run_log.h"
+#include "runtime/state/apply_records.h"
 #include "runtime/state/recorded_tag.h"
 
 namespace pravo::passes {
@@ -67,6 +68,8 @@ struct RunContext {
   std::string source_digest;                     // digest_sources() of the configuration's files
   std::optional<std::vector<RecordedTag>> tags;  // what an apply leaves in State::tags
   bool tags_are_new = false;                     // the stored state has others
+  ApplyRecords applies;                          // what an apply starts with in State::applies
+  std::string deployment;                        // the id of the change set that is applied; empty: none
   unsigned parallelism = 10;
   bool widens_reads = false;  // the reads of a plan may exceed that
   std::optional<std::chrono::milliseconds> ephemeral_max_age;
@@ -112,6 +115,7 @@ struct PlanOptions {
   std::optional<TargetAddress> explained;   // for Plan::explanations
   std::string explained_output;             // its address
   bool is_strict = false;
+  std::string timestamp;  // for Plan::created; empty: now
   // Whether the block had `prevent_destroy` in the revision that a change starts from; may be empty.
   std::function<bool(const ResourceAddress&)> is_protected_in_base;
   bool allows_deferral = false;

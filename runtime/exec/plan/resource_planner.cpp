@@ -85,6 +85,11 @@ Step<> ResourcePlanner::ask_provider(ManagedInstance instance, provider::Provide
   input->config = instance.config.without_deep_marks();
   input->options = {info.ignore_changes, info.ignore_all_changes, with_.selection.creates_before_destroy(n),
                     instance.replace, with_.reporter.guard_for(info.provider_address, instance.config)};
+  // A change set that continues must not repeat a change, although an argument such as `timestamp()` asks for it.
+  if (const InstanceObject* record = instance.record; record != nullptr && !record->tainted &&
+                                                      !record->deployment.empty() &&
+                                                      record->deployment == with_.context.deployment)
+    input->options.ignore_all = true;
   const Refresh refresh{std::chrono::steady_clock::now(), instance.record != nullptr && with_.options.refresh &&
                                                               !input->refreshed && !input->only_reads_changes};
   if (refresh.is_told)

@@ -10,6 +10,8 @@ namespace pravo::runtime {
 
 // By the name of an output, or by the key of a deposed object; that of the current object is empty.
 using HiddenRecords = std::map<std::string, std::string>;
+// Beside those: InstanceObject::deployment of the current object, or State::applies.
+inline constexpr const char* kAppliesKey = "[applies]";
 
 // At the end of a file. Empty records are left out.
 void append_hidden_comment(std::string& out, const HiddenRecords& records);

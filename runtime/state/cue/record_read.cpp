@@ -24,6 +24,7 @@ class RecordReader {
       });
     });
     current_.hidden = hidden[""];
+    current_.deployment = hidden[kAppliesKey];
     for (auto& [key, object] : instance_.deposed) object.hidden = hidden[key];
     if (!reader_.failed()) add_to(state);
   }

@@ -147,6 +147,7 @@ class SpecificationStateReader {
       return false;
     HiddenRecords hidden = read_hidden_comment(files->front().text);
     for (auto& [name, output] : state_.outputs) output.hidden = hidden[name];
+    state_.applies = parse_apply_records(hidden[kAppliesKey]);
     return state_.resource_count() == *record_count_ ||
            refuse({}, fmt::format("it has {} records, but `{}` says {}", state_.resource_count(), kMetaFile,
                                   *record_count_));

@@ -95,7 +95,7 @@ void write_specification_state(const State& state, StateSchemas& schemas, TextSi
   std::string out;
   begin_bundled_file(out, kMetaFile);
   append_cue_file(out, meta_json(state, resources.size()));
-  HiddenRecords hidden;
+  HiddenRecords hidden{{kAppliesKey, format_apply_records(state.applies)}};
   for (const auto& [name, output] : state.outputs) hidden[name] = output.hidden;
   append_hidden_comment(out, hidden);
   begin_bundled_file(out, kOutputsFile);

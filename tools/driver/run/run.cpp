@@ -35,6 +35,7 @@
 #include "tools/driver/run/plan_review.h"
 #include "tools/driver/run/provider_log.h"
 #include "tools/driver/run/specification_relevance.h"
+#include "tools/driver/run/stored_drift.h"
 #include "tools/driver/run/unconfirmed_creates.h"
 #include "tools/driver/secrets/find_sources.h"
 #include "tools/driver/state/backend_record.h"
@@ -321,6 +322,7 @@ bool Run::open_state() {
   if (const auto age = settings_.ephemeral_max_age ? settings_.ephemeral_max_age : plan_settings_.ephemeral_max_age;
       age && age->count() > 0 && !settings_.eager_ephemeral)
     context.ephemeral_max_age = age;
+  context.deployment = settings_.deployment;
   context.log = log_.get();
   context.likely_secrets = [this] { return likely_secrets(*compilation_); };
   host_.signals.connect(context);
@@ -349,6 +351,11 @@ void Run::record_local_backend() {
 
 // Lineages do not tell two states apart if both are new, or one is a copy of the other.
 std::string Run::backend_digest() const { return state_->is_remote() ? runtime::sha256_hex(state_->read_path()) : ""; }
+
+std::string Run::state_digest() const {
+  return runtime::sha256_hex(
+      fmt::format("{}\n{}\n{}", workspace_, backend_digest(), local_state_of(place_, workspace_)));
+}
 
 runtime::PlanResult Run::make_plan(runtime::PlanOptions options, runtime::State prior) {
   const bool is_incremental = finds_no_ops(options) && settings_.incremental.value_or(plan_settings_.incremental);
@@ -525,6 +532,16 @@ bool Run::accept_saved_plan(const SavedPlan& saved) {
   return runtime::check_accounts(*context_, *providers_, plan, diags);
 }
 
+runtime::ApplyRecords Run::records_for(const runtime::Plan& plan) const {
+  const runtime::DeploymentRecord& last = plan.prior.applies.deployment;
+  const bool keeps_deployment = purpose_.operation == RunOperation::Recover ||
+                                (last.is_finished && !plan.applyable() && settings_.deployment.empty());
+  return {keeps_deployment ? last : runtime::DeploymentRecord{settings_.deployment},
+          purpose_.operation == RunOperation::Recover || purpose_.operation == RunOperation::Import
+              ? plan.prior.applies.drift
+              : drift_to_record(plan, host_.environment.resolve(settings_.directory))};
+}
+
 runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
   // Not earlier: with a record, the plan would take the backend for initialized.
   record_local_backend();
@@ -532,6 +549,7 @@ runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
   const bool records_tags = plan.mode == runtime::PlanMode::Normal && (!plan.partial() || !tags_.has_precedent);
   context_->tags = records_tags ? tags_.given : tags_.stored;
   context_->tags_are_new = context_->tags != tags_.stored;
+  context_->applies = records_for(plan);
   const std::unique_ptr<runtime::StateWriter> writer =
       runtime::make_state_writer(*state_, *schemas_, context_->environment, plan.settled);
   // A saved plan has no `max_age`, so expiry is left to the next plan.

@@ -42,6 +42,7 @@ struct RunSettings : StateOptions {
   std::optional<std::chrono::milliseconds> preflight_timeout;
   std::optional<bool> incremental;
   std::optional<bool> strict;
+  std::string deployment;  // as in RunContext
   std::optional<std::chrono::milliseconds> ephemeral_max_age;
 };
 
@@ -81,6 +82,8 @@ class Run {
   bool satisfies_policies(const runtime::Plan& plan) {
     return policies_.accept(plan, host_.environment, *schemas_, diags);
   }
+  // Sends the progress of later operations there.
+  void observe(runtime::Observer& observer) { context_->observer = &observer; }
   runtime::ApplyResult apply(const runtime::Plan& plan);
 
   // Hands `diags` to the listener. False if there was an error among them.
@@ -88,6 +91,13 @@ class Run {
   // Reports, and releases the lock. False if the run has reported any error.
   bool close();
 
+  // Differs between backends, keys and workspaces, but not between checkouts.
+  std::string state_digest() const;
+  // Whether a read has found the changes of a killed apply.
+  bool is_recovered() const { return is_recovered_; }
+  std::span<const runtime::ImportCandidate> unconfirmed() const { return unconfirmed_; }
+  const std::vector<std::string>& allowed_destroys() const { return plan_settings_.allowed_destroys; }
+  const std::vector<std::string>& tags() const { return settings_.tags; }
   bool has_unconfirmed() const { return !unconfirmed_.empty(); }
   // Whether the last read has warned of other tags than those of the last apply.
   bool has_other_tags() const { return !tags_.changed.empty(); }
@@ -129,6 +139,7 @@ class Run {
   void warn_of_default_workspace();
   void annotate_for_specification(runtime::Plan& plan);
   std::string backend_digest() const;
+  runtime::ApplyRecords records_for(const runtime::Plan& plan) const;
   runtime::PlanResult make_plan(runtime::PlanOptions options, runtime::State prior);
   // False if applying the plan would skip a part of the configuration that pravoc does not implement.
   bool is_safe(const runtime::Plan& plan);

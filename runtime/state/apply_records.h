@@ -1,0 +1,39 @@
+// What a state records about applies that have not finished. Other programs drop these records when they write it.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace pravo::runtime {
+
+// The change set that was applied last, unless another apply has followed (docs/decisions/change-sets.md).
+struct DeploymentRecord {
+  std::string id;  // empty: there is none
+  bool is_finished = false;
+
+  bool operator==(const DeploymentRecord&) const = default;
+};
+
+// Outside changes of one object that an apply has stored without undoing them. It holds no value.
+struct StoredDrift {
+  std::set<std::string> attributes;  // that the plan was to overwrite; an empty name means that the object is gone
+  std::set<std::string> members;     // the digests of the rules, routes and policies that it had gained
+
+  bool operator==(const StoredDrift&) const = default;
+};
+
+using DriftRecord = std::map<std::string, StoredDrift>;  // by address
+
+struct ApplyRecords {
+  DeploymentRecord deployment;
+  DriftRecord drift;
+};
+
+// JSON; empty if there is nothing to record.
+std::string format_apply_records(const ApplyRecords& records);
+// Malformed text counts as no record.
+ApplyRecords parse_apply_records(std::string_view text);
+
+}  // namespace pravo::runtime

@@ -1,0 +1,54 @@
+// The rules, routes and policies that an object lists, and the resources that manage them (docs/guide/drift.md).
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "ir/base/names.h"
+#include "ir/diagnostics/diagnostics.h"
+#include "ir/program/preflight_rules.h"
+#include "runtime/plan/change.h"
+#include "runtime/state/state.h"
+
+namespace pravo::driver {
+
+struct Member {
+  std::string attribute;
+  std::string name;  // must not be shown
+
+  // For StoredDrift.
+  std::string digest() const;
+};
+
+struct ManagedMembers {
+  std::set<std::string, std::less<>> names;
+
+  // A name also covers those that continue it after a space.
+  bool covers(const Member& member) const;
+};
+
+class MemberRules {
+ public:
+  // Those of the catalogue for the types in the state, and those in the root's `pravoc.hcl`.
+  MemberRules(const std::string& directory, const runtime::State& state);
+
+  // The members of `found` that `recorded` lacks, or that an apply has stored as drift.
+  std::vector<Member> gained(const std::string& type, const Value& recorded, const Value& found,
+                             const runtime::StoredDrift& stored) const;
+  ManagedMembers managed_in(const runtime::State& state) const;
+  const std::vector<std::string>& exclusions() const { return settings_.excluded_drift; }
+  // The first one in `pravoc.hcl`, with its line; empty if there is none.
+  std::string error() const;
+
+ private:
+  std::vector<Member> evaluate(PreflightRule::Kind kind, const std::string& type,
+                               llvm::function_ref<Value()> object) const;
+
+  SourceManager sources_;
+  Names names_;
+  Diagnostics diags_;
+  PreflightSettings settings_;
+};
+
+}  // namespace pravo::driver
