@@ -46,10 +46,16 @@ struct Root {
   std::optional<OmittedRoot::Kind> omission = {};
   std::vector<Reason> reasons = {};
   size_t reason_count = 0;
+  bool is_reached = false;  // by a change, and not only by a root that does not load
 
   std::string environment() const { return survey.environment ? survey.environment->name : ""; }
   bool is_affected() const { return deleted || reason_count > 0; }
   bool is_listed() const { return selected && !deleted && is_affected(); }
+  bool was_broken() const { return !survey.failure.empty() && !is_reached; }
+  void affect() {
+    reason_count = std::max<size_t>(reason_count, 1);
+    is_reached = true;
+  }
   bool counts_another() { return ++reason_count <= kMostReasons; }
 };
 
@@ -79,7 +85,7 @@ std::optional<OmittedRoot::Kind> omission_of(const Candidate& candidate, Role ro
 class Reach {
  public:
   Reach(const Repository& repository, const DeletedDirectories& deleted)
-      : repository_(repository), index_(repository, deleted.all) {}
+      : repository_(repository), index_(repository, deleted.all), renames_(deleted.renames) {}
 
   void add_roots(const Selection& selection, const std::string& environment) {
     std::vector<Survey> surveys = survey_all(selection, repository_, environment);
@@ -95,11 +101,15 @@ class Reach {
       const bool is_chosen = survey.environment ? survey.environment->is_selected_by(environment) : !awaits_name;
       std::optional<OmittedRoot::Kind> omission = omission_of(candidate, role);
       if (!omission && awaits_name && candidate.selected && environment.empty()) omission = OmittedRoot::Kind::Pattern;
+      const bool is_example = candidate.selected && role == Role::Root && !candidate.named && !survey.has_own_state &&
+                              !survey.environment && survey.kind == "terraform" &&
+                              driver::description_of(survey.directory)->is_unchecked;
+      if (is_example) omission = OmittedRoot::Kind::Example;
       for (const std::string& link : candidate.links) survey.inputs.insert({Input::Kind::Read, link, ""});
       // Templates and archived code need not load.
       if (role != Role::Root || candidate.hidden) survey.failure.clear();
       roots_.push_back({.survey = std::move(survey),
-                        .selected = candidate.selected && role == Role::Root && is_chosen,
+                        .selected = candidate.selected && role == Role::Root && is_chosen && !is_example,
                         .is_probably_part = role != Role::Root,
                         .omission = omission});
     }
@@ -136,7 +146,25 @@ class Reach {
   }
 
   void affect_all() {
-    for (Root& root : roots_) root.reason_count = std::max<size_t>(root.reason_count, 1);
+    for (Root& root : roots_) root.affect();
+  }
+
+  // Returns an error, or nothing.
+  std::string select_only(const std::vector<std::string>& directories) {
+    std::set<std::string> wanted;
+    for (const std::string& directory : directories) {
+      const std::string real = load::real_path(directory).value_or("");
+      if (std::ranges::none_of(roots_,
+                               [&](const Root& root) { return root.selected && root.survey.directory == real; }))
+        return fmt::format("`{}` of `-only` is not among the roots", printable(directory));
+      wanted.insert(real);
+    }
+    for (Root& root : roots_)
+      if (wanted.contains(root.survey.directory))
+        root.affect();
+      else if (!root.deleted && !wanted.empty())
+        root.selected = false;
+    return {};
   }
 
   AffectedRoots finish() {
@@ -168,7 +196,8 @@ class Reach {
         out.omitted.push_back({name_of(i), *root.omission});
       if (listed[i]) out.roots.push_back(describe(i, levels, after[i]));
       // Its links may be in the part that does not load.
-      out.is_order_proved &= !listed[i] || (root.survey.failure.empty() && out.roots.back().shared_state.empty());
+      out.is_order_proved &=
+          !listed[i] || root.was_broken() || (root.survey.failure.empty() && out.roots.back().shared_state.empty());
     }
     std::ranges::stable_sort(out.roots, [](const AffectedRoot& a, const AffectedRoot& b) {
       return std::tie(a.level, a.directory) < std::tie(b.level, b.directory);
@@ -219,6 +248,10 @@ class Reach {
     out.shared_state = shared_state(index);
     out.environment = root.environment();
     out.has_own_state = root.survey.has_own_state || root.survey.environment;
+    out.has_backend = root.survey.has_backend;
+    out.was_broken = root.was_broken();
+    if (const auto old = renames_.find(root.survey.directory); old != renames_.end())
+      out.renamed_from = repository_.shown(old->second);
     std::set<std::string> directories;
     for (const Dependency& dependency : after) {
       if (!orders_nothing(dependency) || out.more_after == 0) directories.insert(name_of(dependency.producer));
@@ -250,6 +283,7 @@ class Reach {
     for (const SharedSettings& file : settings_)
       if (!root.is_probably_part && file.may_reach(survey))
         add(file.path, "read", ", and a command line may pass it to any root");
+    root.is_reached = !seen.empty() || !repository_.unreadable_base.empty();
     // The edit may have broken the very file that has the backend.
     if (!survey.failure.empty() && !survey.has_backend && !seen.empty()) survey.written = {};
   }
@@ -272,6 +306,7 @@ class Reach {
         Root& consumer = roots_[link->dependency.consumer];
         if (!consumer.is_affected()) reached.push_back(link->dependency.consumer);
         if (consumer.counts_another()) consumer.reasons.push_back(reason_of(*link));
+        consumer.is_reached |= !roots_[reached[next]].was_broken();
       }
     }
   }
@@ -291,6 +326,7 @@ class Reach {
 
   const Repository& repository_;
   ChangeIndex index_;
+  const std::map<std::string, std::string>& renames_;
   std::vector<SharedSettings> settings_;
   std::vector<Root> roots_;
   repository::StateWriters writers_;  // of `roots_`
@@ -342,6 +378,7 @@ AffectedRoots find_affected(const RootQuery& query) {
   reach.add_roots(selection, query.environment);
   if (std::string error = reach.error(query.environment); !error.empty()) return refusal(std::move(error));
   if (query.since.empty()) reach.affect_all();
+  if (std::string error = reach.select_only(query.only); !error.empty()) return refusal(std::move(error));
   for (const std::string& directory : deleted.roots)
     reach.add_deleted(directory,
                       !selection.absent.contains(directory) &&

@@ -30,6 +30,9 @@ struct AffectedRoot {
   std::vector<std::string> earlier{};  // the labels of the roots in earlier levels that it may read
   std::string shared_state{};          // a sentence, if it is declared and has the state of another root
   bool has_own_state = false;          // a backend, an environment or a state file
+  bool has_backend = false;
+  bool was_broken = false;     // it is listed only because it does not load, and no change reaches it
+  std::string renamed_from{};  // a deleted root that had most of its files
 
   // "live/app (prod)"
   std::string label() const;
@@ -37,7 +40,7 @@ struct AffectedRoot {
 
 // A directory that may be an affected root, and is not listed.
 struct OmittedRoot {
-  enum class Kind : uint8_t { Hidden, Library, Module, Absent, Unit, Example, Pattern };
+  enum class Kind : uint8_t { Hidden, Library, Module, Absent, Unit, Example, Pattern, Broken, Stateless };
   std::string directory;
   Kind kind;
 };
@@ -63,7 +66,8 @@ struct RootQuery {
   std::vector<std::string> arguments;  // at least one; each is a directory or `DIR/...`
   // The changes since any of these commits count. Without one, all roots are listed, and no repository is needed.
   std::vector<std::string> since;
-  std::string environment;  // empty: all
+  std::string environment;          // empty: all
+  std::vector<std::string> only{};  // if there are any, exactly these directories are listed
 };
 
 // A root is listed once for each of its environments.

@@ -59,6 +59,19 @@ void add_former_cue(const std::string& path, const std::string& text, FormerUses
   }
 }
 
+// The directory that has gained at least half of these deleted files, unchanged; empty unless there is exactly one.
+std::string new_directory_of(const std::vector<std::string>& files, const std::map<std::string, std::string>& texts,
+                             const Repository& repository) {
+  std::map<std::string, size_t> copies;
+  for (const auto& [path, change] : repository.changes)
+    for (const std::string& old : files)
+      if (change.old_blob.empty() && repository::last_name(path) == repository::last_name(old) && texts.contains(old) &&
+          load::read_file(path).text == texts.at(old))
+        ++copies[repository::parent_of(path)];
+  std::erase_if(copies, [&](const auto& entry) { return 2 * entry.second < files.size(); });
+  return copies.size() == 1 ? copies.begin()->first : "";
+}
+
 }  // namespace
 
 DeletedDirectories find_deleted(const Repository& repository) {
@@ -91,6 +104,8 @@ DeletedDirectories find_deleted(const Repository& repository) {
     if (!uses.wrapped.contains(directory) && (uses.with_state.contains(directory) || !uses.called.contains(directory)))
       out.roots.insert(directory);
   }
+  for (const std::string& directory : out.roots)
+    out.renames[new_directory_of(gone[directory], texts, repository)] = directory;
   return out;
 }
 

@@ -22,6 +22,7 @@ struct AffectedFlags {
   std::string since;
   std::vector<std::string> directories;
   std::vector<std::string> also_since;
+  std::vector<std::string> groups;
   bool all = false;
   bool json = false;
   bool matrix = false;
@@ -31,8 +32,14 @@ struct AffectedFlags {
 void run_affected(const AffectedFlags& flags, Session& session) {
   affected::RootQuery query = root_query(flags.directories, flags.since);
   query.since.insert(query.since.end(), flags.also_since.begin(), flags.also_since.end());
-  const affected::AffectedRoots result = affected::find_affected(query);
+  affected::AffectedRoots result = affected::find_affected(query);
   if (!result.error.empty()) return report_error(session, diag::AffectedFailed.kind, result.error);
+  if (!flags.groups.empty()) {
+    const std::vector<affected::Stage> stages = affected::find_stages(result, flags.groups);
+    session.err().write(affected_warnings(result, false));
+    if (!result.error.empty()) return report_error(session, diag::AffectedFailed.kind, result.error);
+    return session.out().write(affected_groups(stages));
+  }
   session.out().write(flags.matrix ? affected_matrix(result)
                       : flags.json ? affected_json(result)
                                    : affected_text(result, flags.reasons));
@@ -41,10 +48,11 @@ void run_affected(const AffectedFlags& flags, Session& session) {
 
 }  // namespace
 
-affected::RootQuery root_query(std::vector<std::string> arguments, const std::string& since) {
+affected::RootQuery root_query(std::vector<std::string> arguments, const std::string& since,
+                               std::vector<std::string> only) {
   if (arguments.empty()) arguments = {"./..."};
   return {std::move(arguments), since.empty() ? std::vector<std::string>() : std::vector{since},
-          Environment().get(driver::kEnvironmentVariable)};
+          Environment().get(driver::kEnvironmentVariable), std::move(only)};
 }
 
 void add_affected_command(CLI::App& app, Session& session) {
@@ -66,6 +74,12 @@ void add_affected_command(CLI::App& app, Session& session) {
   command->add_flag("--reasons", flags->reasons, "Print below each root why it is affected");
   command->add_flag("--json", flags->json, "Print the roots with their reasons and levels, and a matrix for CI");
   command->add_flag("--matrix", flags->matrix, "Print only a matrix for GitHub Actions, with at most 256 jobs");
+  command
+      ->add_option("--groups", flags->groups,
+                   "Print independent groups of roots as JSON, for deploying these environments in turn")
+      ->type_name("NAME,...")
+      ->delimiter(',')
+      ->allow_extra_args(false);
   command->callback([flags, &session] {
     if (flags->all && (!flags->since.empty() || !flags->also_since.empty()))
       throw CLI::ValidationError("-all and -since are mutually exclusive");
@@ -73,6 +87,8 @@ void add_affected_command(CLI::App& app, Session& session) {
       throw CLI::ValidationError("-since needs a Git reference, such as `-since=origin/main`");
     if (flags->matrix && (flags->json || flags->reasons))
       throw CLI::ValidationError("-matrix cannot be combined with -json or -reasons");
+    if (!flags->groups.empty() && (flags->matrix || flags->json || flags->reasons))
+      throw CLI::ValidationError("-groups cannot be combined with -json, -matrix or -reasons");
     run_affected(*flags, session);
   });
 }

@@ -34,6 +34,9 @@ constexpr OmissionText kOmissionTexts[] = {
      "in `check.exclude`, and without a state; name a root as an argument to list it"},
     {affected::OmittedRoot::Kind::Pattern, "pattern",
      "its environments are only patterns; name one with `-environment`"},
+    {affected::OmittedRoot::Kind::Broken, "broken", "no change reaches it, and it does not load; run `pravoc check`"},
+    {affected::OmittedRoot::Kind::Stateless, "stateless",
+     "it has no backend, so its state would be lost with the runner"},
 };
 
 std::string line_of_root(const affected::AffectedRoot& root) {
@@ -111,6 +114,24 @@ void write_matrix(JsonWriter& w, const std::vector<affected::AffectedRoot>& root
   w.close('}');
 }
 
+// Neighbouring groups share a job if there are too many.
+void write_jobs(JsonWriter& w, const std::vector<std::vector<std::string>>& groups) {
+  const size_t count = groups.size();
+  const size_t jobs = std::min(count, kMostMatrixJobs);
+  w.open('[');
+  for (size_t job = 0; job < jobs; ++job) {
+    std::vector<std::string> lines;
+    for (size_t i = job * count / jobs; i < (job + 1) * count / jobs; ++i)
+      lines.insert(lines.end(), groups[i].begin(), groups[i].end());
+    w.open('{');
+    w.member("name",
+             lines.size() == 1 ? lines.front() : fmt::format("{} and {} more", lines.front(), lines.size() - 1));
+    w.member("directories", fmt::format("{}", fmt::join(lines, "\n")));
+    w.close('}');
+  }
+  w.close(']');
+}
+
 }  // namespace
 
 std::string affected_text(const affected::AffectedRoots& result, bool with_reasons) {
@@ -164,25 +185,24 @@ std::string affected_json(const affected::AffectedRoots& result) {
 }
 
 std::string affected_matrix(const affected::AffectedRoots& result) {
-  const size_t count = result.roots.size();
-  const size_t jobs = std::min(count, kMostMatrixJobs);
+  std::vector<std::vector<std::string>> groups;
+  groups.reserve(result.roots.size());
+  for (const affected::AffectedRoot& root : result.roots) groups.push_back({line_of_root(root)});
   std::string out;
   JsonWriter w(out);
   w.open('{');
   w.key("include");
-  w.open('[');
-  for (size_t job = 0; job < jobs; ++job) {
-    std::vector<std::string> lines;
-    for (size_t i = job * count / jobs; i < (job + 1) * count / jobs; ++i)
-      lines.push_back(line_of_root(result.roots[i]));
-    w.open('{');
-    w.member("name",
-             lines.size() == 1 ? lines.front() : fmt::format("{} and {} more", lines.front(), lines.size() - 1));
-    w.member("directories", fmt::format("{}", fmt::join(lines, "\n")));
-    w.close('}');
-  }
-  w.close(']');
+  write_jobs(w, groups);
   w.close('}');
+  return out + "\n";
+}
+
+std::string affected_groups(const std::vector<affected::Stage>& stages) {
+  std::string out;
+  JsonWriter w(out);
+  w.open('[');
+  for (const affected::Stage& stage : stages) write_jobs(w, stage.groups);
+  w.close(']');
   return out + "\n";
 }
 
@@ -211,8 +231,11 @@ std::string affected_warnings(const affected::AffectedRoots& result, bool with_j
                      cycle.certain ? "depend on each other in a cycle, so no order of them is right"
                                    : "may depend on each other, since an address is not fully known; their order "
                                      "is not proved until `pravoc.hcl` declares their environments, or their `reads`"));
-  for (const affected::AffectedRoot& root : result.roots)
+  for (const affected::AffectedRoot& root : result.roots) {
     if (!root.shared_state.empty()) warn(root.shared_state);
+    for (const affected::Reason& reason : root.reasons)
+      if (!result.error.empty() && reason.kind == "error") warn(fmt::format("`{}`: {}", root.label(), reason.message));
+  }
   for (const std::string& label : result.abandoned)
     warn(fmt::format(
         "no root has the former state of `{}`; unless it was migrated or destroyed, its objects are left behind",
