@@ -28,10 +28,8 @@ std::optional<std::string> read_stored_plan(const std::string& path, Diagnostics
   FileError error;
   std::optional<std::string> text = read_file(path, error);
   if (text) return text;
-  auto report = diags.emit({}, diag::PlanUnreadable,
-                           error.code == 0 ? fmt::format("plan file `{}` does not exist", path) : error.what);
-  if (path.ends_with("/..."))
-    report.help("only `plan` takes several roots; apply them one at a time, in the order of `pravoc affected`");
+  diags.emit({}, diag::PlanUnreadable,
+             error.code == 0 ? fmt::format("plan file `{}` does not exist", path) : error.what);
   return std::nullopt;
 }
 

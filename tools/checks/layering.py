@@ -46,8 +46,9 @@ FOLDERS = """
     runtime runtime/testing runtime/testing/providers
     tools/driver/compile tools/driver/secrets tools/driver/install tools/driver/repository tools/driver/state
     tools/driver/run
-    tools/driver/tftest tools/driver/compare tools/driver/review tools/driver/affected tools/driver/preview
-    tools/driver/drift tools/driver/migration tools/driver/check tools/driver/fix
+    tools/driver/tftest tools/driver/compare tools/driver/review tools/driver/affected tools/driver/approval
+    tools/driver/preview tools/driver/deploy tools/driver/drift
+    tools/driver/migration tools/driver/check tools/driver/fix
     tools/driver/editor/analysis tools/driver/editor tools/driver/editor/*
     tools/pravoc/terminal tools/pravoc/process tools/pravoc/options tools/pravoc/ui tools/pravoc/formats
     tools/pravoc/lsp tools/pravoc/console tools/pravoc/commands tools/pravoc tools/*

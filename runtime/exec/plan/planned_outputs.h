@@ -5,7 +5,7 @@
 
 #include "ir/program/program.h"
 #include "runtime/builtin/terraform/other_states.h"
-#include "runtime/exec/plan/parts/upstream_roots.h"
+#include "runtime/exec/core/upstream_roots.h"
 
 namespace pravo::runtime {
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "ir/diagnostics/preflight.h"
 #include "runtime/exec/core/provider_words.h"
 
 namespace pravo::preflight {
@@ -209,6 +210,8 @@ void Checker::wait_for_apply(const Case& c, std::string why) const {
 }
 
 void Checker::report(const Case& c, Diagnostic d, bool may_change) const {
+  if (d.kind != diag::DuplicateIdentity.kind && d.kind != diag::InvalidPreflightRule.kind && awaits_earlier_root(c))
+    return record(c, Status::Waiting, "an earlier root changes it");
   // A rule says what a create does with a name that is taken; a rename may do something else.
   if (c.rule->kind == Kind::MustNotExist && c.inspection.change->action == Action::Update)
     d.severity = Severity::Warning;

@@ -53,6 +53,8 @@ class Checker {
   void check(Inspection& inspection, const BoundRule& rule);
   // Or actions. Either may remove what stands in the way of a destroy.
   bool runs_provisioners();
+  // In a plan of several roots: what other roots will have done before this one is applied.
+  void set_earlier_changes(RelatedObjects::Changes changes) { earlier_ = std::move(changes); }
   RequestQueue& requests() { return requests_; }
 
  private:
@@ -99,6 +101,8 @@ class Checker {
   void check_conflicts(const Case& c);
   void check_within(const Case& c);
 
+  // check_earlier_roots.cpp
+  bool awaits_earlier_root(const Case& c) const;
   // check_destroys.cpp
   void check_protection(const Case& c, Scope& scope);
   void check_unused(const Case& c);
@@ -135,6 +139,7 @@ class Checker {
   RuleBook book_;
   PlanEffects effects_;
   RelatedObjects related_;
+  RelatedObjects::Changes earlier_;
   RequestQueue requests_;
   std::map<std::tuple<passes::ConfigIndex, std::string, std::string>, Claimant> claimed_;
   std::set<const PreflightRule*> invalid_;

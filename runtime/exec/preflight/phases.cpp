@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/preflight.h"
+#include "runtime/exec/core/upstream_roots.h"
 
 namespace pravo::preflight {
 
@@ -51,7 +52,7 @@ void take_verdicts(Inspection& inspection, std::vector<PreflightResult>& results
 }  // namespace
 
 PlanPhase::PlanPhase(const WalkParts& walk, runtime::ProviderLifetimes& providers, const runtime::PlanOptions& options)
-    : walk_(walk), providers_(providers) {
+    : walk_(walk), providers_(providers), upstream_(options.upstream) {
   if (mode_of(options.kind) != runtime::PlanMode::RefreshOnly && !options.generate_config && is_turned_on(walk.context))
     checker_.emplace(walk, false, options.refresh);
 }
@@ -114,6 +115,7 @@ void PlanPhase::add_destroys() {
 }
 
 void PlanPhase::check_all(runtime::PreflightResults& out) {
+  if (checker_ && upstream_ != nullptr) checker_->set_earlier_changes(upstream_->earlier_changes());
   for (const runtime::InstanceChange& change : walk_.plan.changes)
     if (const auto found = inspections_.find(change.address); found != inspections_.end() && change.deposed.empty())
       found->second.change = &change;

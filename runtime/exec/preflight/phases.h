@@ -35,6 +35,7 @@ class PlanPhase {
 
   WalkParts walk_;
   runtime::ProviderLifetimes& providers_;
+  const runtime::UpstreamRoots* upstream_;
   std::optional<Checker> checker_;
   std::set<std::string> unknown_providers_;
   std::set<std::string> remote_providers_;  // whose creates make an object that can be in the way of another

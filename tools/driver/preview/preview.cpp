@@ -9,8 +9,10 @@
 #include <llvm/ADT/STLExtras.h>
 
 #include "ir/diagnostics/guards.h"
+#include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
+#include "runtime/exec/guards/other_roots.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/preview/base_protection.h"
@@ -26,16 +28,17 @@ using PreviewStatus = RootPreview::Status;
 
 // Empty if it cannot be told. The plan of the root reports why.
 std::string name_of_written_state(const Environment& environment, const RunRequest& request) {
-  Diagnostics ignored;
-  const std::unique_ptr<Compilation> compilation = load_for_state(environment, ignored, request.variables);
-  const std::optional<StatePlace> place = compilation ? find_backend(*compilation, ignored, true) : std::nullopt;
-  if (!place) return {};
-  compilation->tags = request.tags;
-  const auto backend = open_state(*place, likely_workspace(*compilation), {}, StateAccess::Read, ignored);
+  const std::optional<runtime::StateBackend> backend = open_for_reading(environment, request);
   if (!backend) return {};
   std::error_code error;
   const std::string& name = backend->store->read_name();
-  return place->remote ? name : std::filesystem::weakly_canonical(name, error).string();
+  return backend->store->is_remote() ? name : std::filesystem::weakly_canonical(name, error).string();
+}
+
+void add_root_findings(RootPreview& root, const std::vector<runtime::PlanFinding>& findings) {
+  add_review_findings(root.review, findings);
+  for (const runtime::PlanFinding& finding : findings)
+    if (finding.severity == Severity::Error) root.errors.push_back(runtime::visible_line(finding.text()));
 }
 
 std::map<std::string, runtime::PlannedOutput> outputs_after(const runtime::Plan& plan) {
@@ -60,15 +63,19 @@ std::string_view advice_to_reader(const Diagnostic& d, bool has_unknown_inputs) 
 // One attempt to plan a root.
 class RootAttempt : public RunListener, public runtime::UpstreamRoots {
  public:
-  RootAttempt(size_t index, RootQueue& queue, RootRuns& runs, const affected::AffectedRoot& root, RootPreview& out)
-      : index_(index), queue_(queue), runs_(runs), root_(root), out_(out) {}
+  RootAttempt(size_t index, RootQueue& queue, RootRuns& runs, Preview& preview, runtime::RootObjects& objects)
+      : index_(index),
+        queue_(queue),
+        runs_(runs),
+        root_(preview.listing.roots[index]),
+        id_(preview.id),
+        out_(preview.roots[index]),
+        objects_(objects) {}
 
   void run(const RunRequest& request, BaseRevision& base) {
     std::optional<RootQueue::Result> result = plan(request, base);
     if (is_early_) return queue_.put_back(index_);
-    add_review_findings(out_.review, findings_);
-    for (const runtime::PlanFinding& finding : findings_)
-      if (finding.severity == Severity::Error) out_.errors.push_back(runtime::visible_line(finding.text()));
+    add_root_findings(out_, findings_);
     if (!result) out_.status = is_blocked_ ? PreviewStatus::Blocked : PreviewStatus::Failed;
     queue_.finish(index_, std::move(result));
   }
@@ -89,7 +96,11 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     plan_ = std::move(planned.plan);
     if (!plan_) return std::nullopt;
     runtime::Plan& plan = *plan_;
-    if (!planned.ok || !run->satisfies_policies(plan)) {
+    // A plan that has failed, as for a name that is taken, still tells what its root wants.
+    if (!is_early_ && parse_selection(run->allowed_destroys(), run->addresses(), options->allowed_destroys, run->diags))
+      objects_ =
+          runtime::list_root_objects({plan, run->context(), *options, run->providers(), {}, run->diags}, root_.label());
+    if (!planned.ok || !accepts_new_state(*run, plan) || !run->satisfies_policies(plan)) {
       // What a policy or `prevent_destroy` refuses is among these.
       plan.errored = true;
       if (!is_early_) out_.review = review_plan(plan, run->schemas());
@@ -106,6 +117,15 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
                   : result.is_certain                         ? PreviewStatus::Unchanged
                                                               : PreviewStatus::Unresolved;
     out_.counts = runtime::count_changes(plan);
+    result.planned.earlier = earlier_;
+    std::ranges::copy_if(plan.changes, std::back_inserter(result.planned.changes), [](const auto& change) {
+      return change.action != runtime::Action::NoOp && change.action != runtime::Action::Read;
+    });
+    if (!id_.empty()) {
+      out_.earlier = root_.earlier;
+      out_.basis = basis_of(*run, plan, id_);
+      out_.approved = approve_changes(plan, run->schemas(), Outliner(id_));
+    }
     out_.review = review_plan(plan, run->schemas());
     for (const std::string& name : plan.deferrals.outputs) {
       ReviewChange& row = out_.review.changes.emplace_back();
@@ -114,6 +134,24 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       row.reasons = {"it is deferred, and may change"};
     }
     return run->close() ? std::optional(std::move(result)) : std::nullopt;
+  }
+
+  bool accepts_new_state(Run& run, const runtime::Plan& plan) {
+    if (root_.renamed_from.empty()) return true;
+    out_.keeps_state = !plan.prior.lineage.empty();
+    if (out_.keeps_state || runtime::count_changes(plan).add == 0) return true;
+    Diagnostics found;
+    found.emit({}, diag::RootRenamed, printable(root_.renamed_from));
+    if (plan.review.is_strict) found.set_severity(Severity::Error);
+    run.diags.append(std::move(found));
+    return !plan.review.is_strict;
+  }
+
+  std::vector<const runtime::InstanceChange*> earlier_changes() const override {
+    std::vector<const runtime::InstanceChange*> out;
+    for (const runtime::PlannedRoot* root : earlier_)
+      for (const runtime::InstanceChange& change : root->changes) out.push_back(&change);
+    return out;
   }
 
   Answer find(const runtime::StateIdentity& state, const std::string& reader) override {
@@ -144,6 +182,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         break;
     }
     note(out_.reads, link.writer);
+    earlier_.insert(&link.result->planned);
+    earlier_.insert(link.result->planned.earlier.begin(), link.result->planned.earlier.end());
     for (const auto& [name, output] : link.result->planned.outputs)
       has_unknown_inputs_ |= !output.value.is_wholly_known();
     if (!link.result->is_certain)
@@ -172,7 +212,10 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   RootQueue& queue_;
   RootRuns& runs_;
   const affected::AffectedRoot& root_;
+  const std::string& id_;
   RootPreview& out_;
+  runtime::RootObjects& objects_;
+  std::set<const runtime::PlannedRoot*> earlier_;
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;
   bool has_unknown_inputs_ = false;
@@ -200,6 +243,20 @@ std::vector<RootQueue::Root> queued_roots(const affected::AffectedRoots& selecte
   return out;
 }
 
+void judge_together(std::span<const runtime::RootObjects> objects, RootRuns& runs, Preview& preview) {
+  const Compilation no_sources;
+  const std::vector<Diagnostics> found = runtime::judge_roots(objects);
+  for (size_t i = 0; i < found.size(); ++i) {
+    std::vector<runtime::PlanFinding> findings;
+    for (const Diagnostic& d : found[i].all())
+      findings.push_back({std::string(diagnostic_id(d.kind)), d.message, d.severity, "", d.address, d.help});
+    add_root_findings(preview.roots[i], findings);
+    if (found[i].has_errors()) preview.roots[i].status = PreviewStatus::Failed;
+    runs.report(preview.listing.roots[i], no_sources, found[i]);
+    if (preview.roots[i].keeps_state) std::erase(preview.listing.deleted, preview.listing.roots[i].renamed_from);
+  }
+}
+
 }  // namespace
 
 std::string_view status_text(RootPreview::Status status) {
@@ -207,12 +264,19 @@ std::string_view status_text(RootPreview::Status status) {
   return kNames[static_cast<size_t>(status)];
 }
 
-Preview preview_roots(const affected::RootQuery& query, const RunRequest& request, const PreviewHost& host) {
+Preview preview_roots(const affected::RootQuery& query, const RunRequest& request, const PreviewHost& host,
+                      PreviewUse use) {
   Preview out{find_runnable_roots(query), {}};
   if (!out.listing.error.empty()) return out;
-  const affected::AffectedRoots all =
-      query.since.empty() ? out.listing : affected::find_affected({query.arguments, {}, query.environment});
+  const affected::AffectedRoots all = query.since.empty() && query.only.empty()
+                                          ? out.listing
+                                          : affected::find_affected({query.arguments, {}, query.environment});
   out.roots.resize(out.listing.roots.size());
+  if (use == PreviewUse::ChangeSet) out.id = runtime::new_uuid();
+  out.refresh = request.refresh;
+  out.minimal_refresh = request.minimal_refresh;
+  if (request.preflight) out.preflight = kPreflightModeNames[static_cast<size_t>(*request.preflight)];
+  std::vector<runtime::RootObjects> objects(out.roots.size());
   RootQueue queue(queued_roots(out.listing, all, request, host.environment));
   RootRuns runs(host);
   BaseRevision base(query.since.empty() ? "" : query.since.front());
@@ -226,10 +290,11 @@ Preview preview_roots(const affected::RootQuery& query, const RunRequest& reques
         root.errors.push_back(std::move(obstacle));
         queue.finish(*index, std::nullopt);
       } else {
-        RootAttempt(*index, queue, runs, listed, root).run(request, base);
+        RootAttempt(*index, queue, runs, out, objects[*index]).run(request, base);
       }
     }
   });
+  judge_together(objects, runs, out);
   return out;
 }
 

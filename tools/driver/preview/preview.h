@@ -1,6 +1,7 @@
-// `plan DIR/...`: plans several roots, each with the planned outputs of those that it reads. It saves nothing.
+// `plan DIR/...`: plans several roots, each with the planned outputs of those that it reads.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -8,6 +9,9 @@
 #include <vector>
 
 #include "tools/driver/affected/affected.h"
+#include "tools/driver/approval/approved_changes.h"
+#include "tools/driver/approval/plan_basis.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/preview/root_runs.h"
 #include "tools/driver/review/review.h"
 #include "tools/driver/run/workflows.h"
@@ -30,7 +34,13 @@ struct RootPreview {
   std::vector<std::string> errors;
   runtime::PlanCounts counts;
   Review review;
+  bool keeps_state = false;  // its directory was renamed, and it has a state
+  // These are set only in a change set.
+  std::vector<std::string> earlier;  // as in AffectedRoot
+  PlanBasis basis;
+  std::vector<ApprovedChange> approved;
 
+  std::string label() const { return with_environment(directory, environment); }
   bool has_plan() const { return status != Status::Blocked && status != Status::Failed; }
 };
 std::string_view status_text(RootPreview::Status status);
@@ -38,8 +48,18 @@ std::string_view status_text(RootPreview::Status status);
 struct Preview {
   affected::AffectedRoots listing;
   std::vector<RootPreview> roots;  // as listed
+  std::string id{};                // not empty: it is a change set, which can be applied
+  // The options of its plans.
+  bool refresh = true;
+  bool minimal_refresh = false;
+  std::string preflight{};  // the name of a mode; empty: `pravoc.hcl` decides
+
+  bool has_all_plans() const { return std::ranges::all_of(roots, &RootPreview::has_plan); }
 };
 
-Preview preview_roots(const affected::RootQuery& query, const RunRequest& request, const PreviewHost& host);
+enum class PreviewUse : uint8_t { Report, ChangeSet };
+
+Preview preview_roots(const affected::RootQuery& query, const RunRequest& request, const PreviewHost& host,
+                      PreviewUse use);
 
 }  // namespace pravo::driver

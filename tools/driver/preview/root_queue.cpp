@@ -59,6 +59,13 @@ RootQueue::Link RootQueue::resolve(size_t reader, const runtime::StateIdentity& 
   return {Link::Kind::Planned, name, &*result};
 }
 
+bool RootQueue::add_order(size_t root, size_t earlier) {
+  const std::lock_guard lock(mutex_);
+  if (waits_for(earlier, root)) return false;
+  roots_[root].after.insert(earlier);
+  return true;
+}
+
 void RootQueue::put_back(size_t root) {
   const std::lock_guard lock(mutex_);
   progress_[root].is_taken = false;

@@ -1,4 +1,4 @@
-// The order in which the roots of a preview are planned, and which root writes which state. The sources give a first
+// The order in which the roots are planned or applied, and which root writes which state. The sources give a first
 // order. A read that contradicts it sends its root back into the queue. Any thread may use it.
 #pragma once
 
@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/exec/plan/parts/upstream_roots.h"
+#include "runtime/exec/core/upstream_roots.h"
 
 namespace pravo::driver {
 
@@ -40,6 +40,8 @@ class RootQueue {
   std::optional<size_t> take();
   // After Pending, the reader has to be put back.
   Link resolve(size_t reader, const runtime::StateIdentity& state);
+  // Lets a root wait for another, unless that closes a cycle. False if it would.
+  bool add_order(size_t root, size_t earlier);
   void put_back(size_t root);
   // Without a result it has failed.
   void finish(size_t root, std::optional<Result> result);

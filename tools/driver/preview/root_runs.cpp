@@ -9,17 +9,15 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
+#include "tools/driver/run/plan_review.h"
 
 namespace pravo::driver {
 
 affected::AffectedRoots find_runnable_roots(const affected::RootQuery& query) {
   affected::AffectedRoots out = affected::find_affected(query);
   std::erase_if(out.roots, [&](const affected::AffectedRoot& root) {
-    if (root.has_own_state || root.kind != "terraform" || std::ranges::count(query.arguments, root.directory) > 0 ||
-        !description_of(root.directory)->is_unchecked)
-      return false;
-    out.omitted.push_back({root.directory, affected::OmittedRoot::Kind::Example});
-    return true;
+    if (root.was_broken) out.omitted.push_back({root.directory, affected::OmittedRoot::Kind::Broken});
+    return root.was_broken;
   });
   return out;
 }
@@ -40,7 +38,7 @@ std::string RootRuns::obstacle(const affected::AffectedRoot& root) const {
 }
 
 std::unique_ptr<Run> RootRuns::open(const affected::AffectedRoot& root, const RunSettings& settings,
-                                    RunListener& listener) {
+                                    RunListener& listener, RunOperation operation) {
   const Host& shared = host_;
   RunHost host(listener, shared);
   host.signals.watch = Signals().watch;
@@ -54,12 +52,28 @@ std::unique_ptr<Run> RootRuns::open(const affected::AffectedRoot& root, const Ru
     if (c.configuration->readable() && c.configuration->has_ephemeral_values()) host_.before_reading_secrets();
     return compile();
   };
-  return open_run(settings, host, {.operation = RunOperation::Plan, .shows_progress = false});
+  return open_run(settings, host, {.operation = operation, .shows_progress = false});
 }
 
 void RootRuns::report(const affected::AffectedRoot& root, const Compilation& compilation, const Diagnostics& diags) {
   const std::lock_guard lock(mutex_);
   host_.report(root, compilation, diags);
+}
+
+void add_error_lines(const Compilation& compilation, const Diagnostics& published, std::vector<std::string>& out) {
+  std::vector<runtime::PlanFinding> findings;
+  add_findings(compilation, published, findings);
+  for (const runtime::PlanFinding& finding : findings)
+    if (finding.severity == Severity::Error) out.push_back(runtime::visible_line(finding.text()));
+}
+
+std::optional<runtime::StateBackend> open_for_reading(const Environment& environment, const RunSettings& settings) {
+  Diagnostics ignored;
+  const std::unique_ptr<Compilation> compilation = load_for_state(environment, ignored, settings.variables);
+  const std::optional<StatePlace> place = compilation ? find_backend(*compilation, ignored, true) : std::nullopt;
+  if (!place) return std::nullopt;
+  compilation->tags = settings.tags;
+  return open_state(*place, likely_workspace(*compilation), {}, StateAccess::Read, ignored);
 }
 
 std::optional<runtime::State> read_intended_state(Run& run) {

@@ -16,7 +16,7 @@ struct PreviewHost : Host {
   std::function<void()> before_reading_secrets = [] {};
 };
 
-// As find_affected(), without the examples that `check.exclude` names: they have no state, and often no values.
+// As find_affected(), without the roots that did not load before the changes either.
 affected::AffectedRoots find_runnable_roots(const affected::RootQuery& query);
 
 // Signals are watched while it lives.
@@ -30,7 +30,8 @@ class RootRuns {
   // Why the root must not be opened; empty if it may.
   std::string obstacle(const affected::AffectedRoot& root) const;
   // Null after the listener was told why. The root must outlive the run.
-  std::unique_ptr<Run> open(const affected::AffectedRoot& root, const RunSettings& settings, RunListener& listener);
+  std::unique_ptr<Run> open(const affected::AffectedRoot& root, const RunSettings& settings, RunListener& listener,
+                            RunOperation operation = RunOperation::Plan);
   void report(const affected::AffectedRoot& root, const Compilation& compilation, const Diagnostics& diags);
 
  private:
@@ -38,6 +39,12 @@ class RootRuns {
   std::shared_ptr<void> signal_watch_;
   std::mutex mutex_;
 };
+
+// Adds a line for each error, for the result of a root.
+void add_error_lines(const Compilation& compilation, const Diagnostics& published, std::vector<std::string>& out);
+
+// The state of the root in the working directory of `environment`. Nothing if it cannot be told.
+std::optional<runtime::StateBackend> open_for_reading(const Environment& environment, const RunSettings& settings);
 
 // Nothing after an error, also if nobody has selected a workspace and only other ones than `default` are in use.
 std::optional<runtime::State> read_intended_state(Run& run);

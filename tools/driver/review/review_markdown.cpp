@@ -149,7 +149,7 @@ std::string comment_footer(const Review& review, const std::vector<std::string>&
                        fmt::join(omissions, "; "),
                        review.footer.empty()   ? "show -html"
                        : review.is_about_drift ? "drift"
-                                               : "plan DIR/...");
+                                               : "plan DIR/...` or `pravoc show FILE");
   if (const std::string note = review.withheld_note(); !note.empty()) out += note + "\n\n";
   if (!review.footer.empty()) return out + review.footer;
   if (!review.preflight.empty()) out += fmt::format("Pre-flight: {}. ", review.preflight.summary());

@@ -55,6 +55,7 @@ struct InitOptions : driver::BackendInitOptions {
 
   std::vector<std::string> roots;  // each is `DIR/...`
   std::string since;
+  std::vector<std::string> only;
   install::SharedDownloads* shared = nullptr;
   bool is_repeated = false;  // for a further environment of the directory
 };
@@ -65,6 +66,7 @@ std::string fault_of(const InitOptions& options) {
   if (options.upgrade && !options.lockfile.empty()) return "-upgrade and -lockfile=readonly are mutually exclusive";
   if (options.migrate && options.reconfigure) return "-migrate-state and -reconfigure are mutually exclusive";
   if (options.roots.empty() && !options.since.empty()) return "-since needs roots, such as `./...`";
+  if (options.roots.empty() && !options.only.empty()) return "-only needs roots, such as `./...`";
   if (!options.roots.empty() && (options.migrate || options.force_copy || !options.from_module.empty()))
     return "-migrate-state, -force-copy and -from-module are for one root; use -chdir=DIR";
   if (const std::string data = Environment().get("TF_DATA_DIR");
@@ -254,8 +256,8 @@ void run_init(InitOptions options, Session& session) {
   options.shared = &shared;
   options.input = false;
   for (std::string& directory : options.plugin_directories) directory = std::filesystem::absolute(directory);
-  const bool are_ready = initialize_roots(root_query(options.roots, options.since), interrupts.count(), session, ui,
-                                          [&](bool is_repeated) {
+  const bool are_ready = initialize_roots(root_query(options.roots, options.since, options.only), interrupts.count(),
+                                          session, ui, [&](bool is_repeated) {
                                             options.is_repeated = is_repeated;
                                             initialize(options, interrupts, session, ui);
                                             return std::exchange(session.exit_code, kError) == kOk;
@@ -295,8 +297,7 @@ void add_init_options(CLI::App& command, InitOptions& options) {
   command.validate_positionals();
   command.add_option("DIR", options.roots, "DIR/... initializes every root in and below DIR, in each environment")
       ->check([](const std::string& text) { return text == "..." || text.ends_with("/...") ? "" : "no pattern"; });
-  command.add_option("--since", options.since, "With DIR/..., only the roots that the changes since this commit reach")
-      ->type_name("GIT_REF");
+  add_root_selection(command, options.since, options.only);
   command.add_flag("--upgrade", options.upgrade, "Install the newest versions that the configuration allows");
   command
       .add_option("--lockfile", options.lockfile,

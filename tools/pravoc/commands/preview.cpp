@@ -4,6 +4,10 @@
 #include <filesystem>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/runtime.h"
+#include "runtime/plan/plan_file.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/deploy/change_set_file.h"
 #include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/formats/affected_output.h"
 #include "tools/pravoc/formats/preview_output.h"
@@ -13,6 +17,31 @@
 #include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
+
+namespace {
+
+// If the new plan fails, nobody must mistake an earlier file for it. False if the path holds something else.
+bool free_change_set_path(const std::string& path) {
+  runtime::discard_plan(path);
+  std::error_code error;
+  if (driver::is_change_set_file(path)) std::filesystem::resize_file(path, 0, error);
+  return !std::filesystem::is_regular_file(path, error) || std::filesystem::is_empty(path, error);
+}
+
+bool save_change_set(const driver::Preview& preview, const RunOptions& options, Session& session) {
+  if (runtime::FileError error; !runtime::write_file_atomic(options.out, format_change_set(preview), {}, error)) {
+    report_error(session, diag::OutputPathRefused.kind, error.what);
+    return false;
+  }
+  if (preview.has_all_plans() && !options.json && !options.markdown)
+    session.out().write(fmt::format(
+        "\nSaved the change set. Review it with `pravoc show {0}`, and apply it with `pravoc apply {0}`{1}.\n",
+        runtime::shell_word(options.out),
+        options.variables.empty() && options.tags.empty() ? "" : " and the same inputs"));
+  return true;
+}
+
+}  // namespace
 
 driver::PreviewHost preview_host(Session& session) {
   driver::PreviewHost host;
@@ -30,20 +59,36 @@ driver::PreviewHost preview_host(Session& session) {
   return host;
 }
 
-bool run_preview(const RunOptions& options, Session& session) {
-  RunOptions request = options;
-  for (std::string& policy : request.policies) policy = std::filesystem::absolute(policy);
-  driver::Preview preview =
-      driver::preview_roots(root_query(options.roots, options.since), request, preview_host(session));
+RunOptions for_several_roots(RunOptions options) {
+  for (std::string& policy : options.policies) policy = std::filesystem::absolute(policy);
+  return options;
+}
+
+std::optional<driver::Preview> make_preview(const RunOptions& options, driver::PreviewUse use, Session& session) {
+  driver::Preview preview = driver::preview_roots(root_query(options.roots, options.since, options.only),
+                                                  for_several_roots(options), preview_host(session), use);
   if (!preview.listing.error.empty()) {
     report_error(session, diag::AffectedFailed.kind, preview.listing.error);
-    return false;
+    return std::nullopt;
   }
   // The plans have shown which of the possible links exist.
   std::erase_if(preview.listing.cycles, [](const affected::Cycle& cycle) { return !cycle.certain; });
   session.err().write(affected_warnings(preview.listing, false));
+  return preview;
+}
+
+bool run_preview(const RunOptions& options, Session& session) {
+  const bool saves = !options.out.empty();
+  if (saves && !free_change_set_path(options.out)) {
+    report_error(session, diag::OutputPathRefused.kind,
+                 fmt::format("`{}` exists and is no plan; specify a different file for -out", printable(options.out)));
+    return false;
+  }
+  const auto made = make_preview(options, saves ? driver::PreviewUse::ChangeSet : driver::PreviewUse::Report, session);
+  if (!made) return false;
+  const driver::Preview& preview = *made;
   session.out().write_verbatim(options.json       ? preview_json(preview)
-                               : options.markdown ? preview_markdown(preview)
+                               : options.markdown ? review_markdown(joined_review(preview))
                                                   : preview_text(preview));
   if (session.json_into) session.json_into->out().write_verbatim(preview_json(preview));
   const auto is_unchanged = [](const driver::RootPreview& root) {
@@ -52,7 +97,7 @@ bool run_preview(const RunOptions& options, Session& session) {
   if (options.detailed_exitcode && (!std::ranges::all_of(preview.roots, is_unchanged) ||
                                     !preview.listing.deleted.empty() || !preview.listing.abandoned.empty()))
     session.exit_code = kChanges;
-  return std::ranges::all_of(preview.roots, &driver::RootPreview::has_plan);
+  return (!saves || save_change_set(preview, options, session)) && preview.has_all_plans();
 }
 
 }  // namespace pravo::cli

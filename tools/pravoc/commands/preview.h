@@ -1,7 +1,7 @@
 // `pravoc plan DIR/...`
 #pragma once
 
-#include "tools/driver/preview/root_runs.h"
+#include "tools/driver/preview/preview.h"
 #include "tools/pravoc/options/run_options.h"
 #include "tools/pravoc/terminal/session.h"
 
@@ -10,6 +10,10 @@ namespace pravo::cli {
 // It prints the diagnostics of each root.
 driver::PreviewHost preview_host(Session& session);
 
+// Nothing after an error was reported. It prints only diagnostics.
+std::optional<driver::Preview> make_preview(const RunOptions& options, driver::PreviewUse use, Session& session);
+// Each root has a directory of its own, so the paths of policies become absolute.
+RunOptions for_several_roots(RunOptions options);
 bool run_preview(const RunOptions& options, Session& session);
 
 }  // namespace pravo::cli

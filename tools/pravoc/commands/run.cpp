@@ -6,6 +6,8 @@
 #include <CLI/CLI.hpp>
 
 #include "ir/base/large_pages.h"
+#include "tools/driver/deploy/change_set_file.h"
+#include "tools/pravoc/commands/deploy.h"
 #include "tools/pravoc/commands/preview.h"
 #include "tools/pravoc/commands/recover.h"
 #include "tools/pravoc/commands/run_session.h"
@@ -39,6 +41,7 @@ bool run_why(const RunOptions& options, Session& session) {
 }
 
 bool run_apply(const RunOptions& options, Session& session) {
+  if (!options.roots.empty() || driver::is_change_set_file(options.plan_file)) return run_deployment(options, session);
   const RunSession run(session, options);
   if (options.plan_file.empty()) return driver::apply_changes(options, run.host);
   // Beside the many operations of a large plan it takes no time to give back its text, and the syntax, once they are

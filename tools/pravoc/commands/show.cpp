@@ -8,10 +8,13 @@
 #include "runtime/show/publication.h"
 #include "runtime/show/show.h"
 #include "runtime/support/file_io.h"
+#include "tools/driver/deploy/change_set_file.h"
 #include "tools/driver/review/review.h"
 #include "tools/driver/run/plan_sources.h"
+#include "tools/pravoc/commands/deploy.h"
 #include "tools/pravoc/commands/show_configuration.h"
 #include "tools/pravoc/commands/state_session.h"
+#include "tools/pravoc/formats/preview_output.h"
 #include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/options/json_into.h"
 #include "tools/pravoc/ui/report.h"
@@ -71,6 +74,19 @@ void show_plan_with_warnings(const runtime::Plan& plan, const runtime::RenderOpt
     session.err().write("\nwarning: this plan is incomplete because -target or -exclude limits it\n");
 }
 
+void show_change_set(std::string_view text, const ShowOptions& options, Session& session) {
+  if (session.display.show_sensitive)
+    return report_usage_error(session, "a change set holds no sensitive value to show");
+  const std::optional<driver::Preview> change_set = open_change_set(text, options.path, session);
+  if (!change_set) return;
+  print_json(session, options.json, [&] { return preview_json(*change_set); });
+  if (options.html || options.markdown)
+    session.out().write_verbatim(
+        (options.html ? driver::review_html : driver::review_markdown)(joined_review(*change_set)));
+  else if (!options.json)
+    session.out().write(preview_text(*change_set, !session.display.summary));
+}
+
 void run_show(const ShowOptions& options, Session& session) {
   Diagnostics diags;
   ProviderSchemas schemas;
@@ -92,6 +108,7 @@ void run_show(const ShowOptions& options, Session& session) {
       std::string why = error.code != 0 ? error.what : fmt::format("file `{}` does not exist", options.path);
       return report_error(session, diag::UnusableInput.kind, why);
     }
+    if (driver::looks_like_change_set(*text)) return show_change_set(*text, options, session);
     text = driver::plain_text(state_host(session), std::move(*text), options.path);
     if (!text) return;
     if (options.plan || runtime::looks_like_plan(*text) || runtime::is_plan_of_terraform(*text)) {
@@ -186,7 +203,7 @@ void add_show_commands(CLI::App& app, Session& session) {
   {
     auto* command = app.add_subcommand("show", "Show the state or a saved plan");
     auto options = std::make_shared<ShowOptions>();
-    command->add_option("PATH", options->path, "Saved plan or state file (default: the current state)");
+    command->add_option("PATH", options->path, "Saved plan, change set or state file (default: the current state)");
     command->add_flag("--json", options->json, "Print the result in Terraform's JSON format; reveals sensitive values");
     command->add_flag("--html", options->html, "Print a saved plan as a self-contained page for review");
     command->add_flag("--markdown", options->markdown, "Print a saved plan as a pull request comment");

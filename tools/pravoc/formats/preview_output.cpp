@@ -81,24 +81,34 @@ std::string preview_root_json(const RootPreview& root) {
 
 }  // namespace
 
-std::string preview_text(const driver::Preview& preview) {
+std::string change_lines(const driver::ReviewChange& change, bool with_diff) {
+  std::string out = fmt::format("  {:<7} {}{}{}\n", runtime::row_kind_text(change.kind), change.address,
+                                change.attributes.empty() ? "" : ": ", change.attributes);
+  for (const std::string& reason : change.reasons) out += fmt::format("          # {}\n", reason);
+  for (size_t i = 0; with_diff && i < change.diff.size(); ++i) out += fmt::format("  {}\n", change.diff[i].text);
+  return out;
+}
+
+std::string preview_text(const driver::Preview& preview, bool in_full) {
   std::string out;
   for (const RootPreview& root : preview.roots) {
     out += fmt::format("{}: {}\n", root_label(root), root_headline(root));
     for (const std::string& error : root.errors) out += fmt::format("  error: {}\n", error);
     for (const std::string& link : root.unresolved)
       out += fmt::format("  unresolved: {}\n", runtime::visible_line(link));
-    for (const driver::ReviewChange& change : root.review.changes) {
-      out += fmt::format("  {:<7} {}{}{}\n", runtime::row_kind_text(change.kind), change.address,
-                         change.attributes.empty() ? "" : ": ", change.attributes);
-      for (const std::string& reason : change.reasons) out += fmt::format("          # {}\n", reason);
-    }
+    for (const driver::ReviewChange& change : root.review.changes) out += change_lines(change, in_full);
+  }
+  if (in_full) {
+    const driver::Review all = joined_review(preview);
+    for (const driver::ReviewWarning& warning : all.warnings)
+      out += fmt::format("\n{} {}\n", warning.sentence, warning.detail);
+    if (const std::string note = all.withheld_note(); !note.empty()) out += fmt::format("\n{}\n", note);
   }
   return out + (out.empty() ? "" : "\n") + preview_summary(preview) + '\n';
 }
 
 std::string preview_json(const driver::Preview& preview) {
-  const bool errored = !std::ranges::all_of(preview.roots, &RootPreview::has_plan);
+  const bool errored = !preview.has_all_plans();
   return fmt::format(R"({{"format_version":"1.0","errored":{},"roots":{},"deleted":{},"abandoned":{}}})", errored,
                      runtime::json_list(preview.roots, preview_root_json),
                      runtime::json_list(preview.listing.deleted, runtime::json_text),
@@ -106,10 +116,14 @@ std::string preview_json(const driver::Preview& preview) {
          '\n';
 }
 
-std::string preview_markdown(const driver::Preview& preview) {
+driver::Review joined_review(const driver::Preview& preview) {
   driver::Review all;
   all.summary = preview_summary(preview);
-  all.footer = "This is a preview. Each root is planned again before it is applied.\n";
+  all.footer = preview.id.empty() ? "This is a preview. Each root is planned again before it is applied.\n"
+               : preview.has_all_plans()
+                   ? "Each root is planned again, and applied only if it stays within these changes.\n"
+                   : "This change set cannot be applied.\n";
+  all.missing_sources = "A change set has no graph and no paths of secrets; a saved plan of one root has both.";
   for (const std::string& label : preview.listing.abandoned)
     all.warnings.push_back(
         {"A state is no longer used. Unless it was migrated or destroyed, its objects are left behind:",
@@ -132,6 +146,8 @@ std::string preview_markdown(const driver::Preview& preview) {
   for (const RootPreview& root : preview.roots) {
     const std::string prefix = root_label(root) + ": ";
     const driver::Review& review = root.review;
+    all.created = std::max(all.created, review.created);
+    all.unchanged += review.unchanged;
     all.withheld_secrets += review.withheld_secrets;
     all.withheld_old_values += review.withheld_old_values;
     all.guesses.insert(review.guesses.begin(), review.guesses.end());
@@ -145,7 +161,8 @@ std::string preview_markdown(const driver::Preview& preview) {
     for (const runtime::PreflightResult& result : review.preflight.checks)
       all.preflight.checks.emplace_back(result).address.insert(0, prefix);
   }
-  return driver::review_markdown(all);
+  std::ranges::stable_sort(all.changes, {}, &driver::ReviewChange::kind);
+  return all;
 }
 
 }  // namespace pravo::cli

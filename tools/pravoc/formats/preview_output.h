@@ -1,4 +1,4 @@
-// A plan of several roots as text, as JSON and as a pull request comment. Only the comment has values.
+// A plan of several roots as text, as JSON and as a pull request comment.
 #pragma once
 
 #include <string>
@@ -7,8 +7,11 @@
 
 namespace pravo::cli {
 
-std::string preview_text(const driver::Preview& preview);
+std::string change_lines(const driver::ReviewChange& change, bool with_diff);
+// `in_full`: with the diffs and the warnings, for an approval.
+std::string preview_text(const driver::Preview& preview, bool in_full = false);
 std::string preview_json(const driver::Preview& preview);
-std::string preview_markdown(const driver::Preview& preview);
+// All roots as one review.
+driver::Review joined_review(const driver::Preview& preview);
 
 }  // namespace pravo::cli

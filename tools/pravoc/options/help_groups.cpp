@@ -15,7 +15,7 @@ constexpr HelpGroup kCommandGroups[] = {
 };
 constexpr HelpGroup kRunOptionGroups[] = {
     {"Main options", "out summary auto-approve environment var var-file t destroy refresh-only detailed-exitcode"},
-    {"Selection options", "target exclude target-file exclude-file replace invoke allow-deferral since"},
+    {"Selection options", "target exclude target-file exclude-file replace invoke allow-deferral since only"},
     {"Refresh options", "refresh minimal-refresh incremental"},
     {"Check options", "policy preflight preflight-timeout strict allow-destroy"},
     {"Output options",

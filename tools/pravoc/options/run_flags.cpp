@@ -63,13 +63,19 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
   const auto refuse = [](const std::string& why) { throw CLI::ValidationError(why); };
   if (options.roots.empty()) {
     if (!options.since.empty() || options.markdown) refuse("-since and -markdown need roots, such as `./...`");
+    if (!options.only.empty()) refuse("-only needs roots, such as `./...`");
     return;
   }
   if (options.roots.size() == 1 && !options.roots[0].ends_with("..."))
     refuse("`" + printable(options.roots[0]) +
            "` is no pattern; use -chdir=DIR for one root, or `DIR/...` for a preview");
-  if (!options.out.empty())
-    refuse("a plan of several roots is a preview, and cannot be saved; plan each root with -out");
+  refuse_options_of_one_root(options);
+}
+
+}  // namespace
+
+void refuse_options_of_one_root(const RunOptions& options) {
+  const auto refuse = [](const std::string& why) { throw CLI::ValidationError(why); };
   if (!options.generate_moves.empty() || !options.allowed_destroys.empty())
     refuse("-allow-destroy and -generate-moves-out are for one root; plan it with -chdir=DIR");
   if (options.timings || !options.timings_out.empty()) refuse("-timings measures one root; plan it with -chdir=DIR");
@@ -82,8 +88,6 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
         "a plan of several roots takes none of -destroy, -refresh-only, -incremental, -replace, -target, -exclude, "
         "-invoke, -generate-config-out and -state");
 }
-
-}  // namespace
 
 void add_parallelism_flag(CLI::App& command, RunOptions& options) {
   const auto set = [&options](const std::string& text) {
@@ -229,7 +233,8 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
     return;
   }
   if (kind == RunCommand::Plan) {
-    command.add_option("--out", options.out, "Save the plan to this file")->type_name("FILE");
+    command.add_option("--out", options.out, "Save the plan to this file; with DIR/..., a change set")
+        ->type_name("FILE");
     command
         .add_option("--generate-config-out", options.generate_config,
                     "Generate configuration for undeclared `import` targets in this new file")
@@ -246,7 +251,13 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
     return;
   }
   if (!destroy) {
-    command.add_option("PLAN", options.plan_file, "Plan file saved by `pravoc plan -out` (default: create a new plan)");
+    const auto set_plan = [&options](const std::string& text) {
+      (text == "..." || text.ends_with("/...") ? options.roots.emplace_back() : options.plan_file) = text;
+    };
+    command.add_option_function<std::string>("PLAN", set_plan,
+                                             "Plan or change set saved by `pravoc plan -out`, or DIR/... for every "
+                                             "root in and below DIR (default: create a new plan)");
+    add_root_selection(command, options.since, options.only);
     command.add_flag("--detailed-exitcode", options.detailed_exitcode,
                      "Exit with 2 if the saved plan leaves deferred changes");
   }
@@ -263,6 +274,17 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
   add_output_flags();
 }
 
+void add_root_selection(CLI::App& command, std::string& since, std::vector<std::string>& only) {
+  command.add_option("--since", since, "With DIR/..., only the roots that the changes since this commit reach")
+      ->type_name("GIT_REF")
+      ->check([is_init = command.get_name() == "init"](const std::string& text) {
+        return text.empty() && !is_init ? "it needs a Git reference" : "";
+      });
+  command.add_option("--only", only, "With DIR/..., only this root, whether or not -since reaches it; may be repeated")
+      ->type_name("DIR")
+      ->allow_extra_args(false);
+}
+
 void add_preview_flags(CLI::App& command, RunOptions& options) {
   // Other words stay unexpected arguments, which are not quoted: one may be the value of a misspelt -var.
   const auto names_roots = [](const std::string& text) {
@@ -274,11 +296,7 @@ void add_preview_flags(CLI::App& command, RunOptions& options) {
   command
       .add_option("DIR", options.roots, "Preview several roots together; DIR/... selects every root in and below DIR")
       ->check(names_roots);
-  command
-      .add_option("--since", options.since,
-                  "With DIR/..., plan only the roots that the changes since this commit reach")
-      ->type_name("GIT_REF")
-      ->check([](const std::string& text) { return text.empty() ? "it needs a Git reference" : ""; });
+  add_root_selection(command, options.since, options.only);
   command.add_flag("--markdown", options.markdown, "With DIR/..., print a pull request comment");
 }
 

@@ -13,6 +13,9 @@ enum class RunCommand : uint8_t { Plan, Apply, Destroy, Refresh, Import, Query, 
 // Those that `command` has go into `options`, which must live as long as the parser.
 void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options);
 // Those of `plan DIR/...`.
+void add_root_selection(CLI::App& command, std::string& since, std::vector<std::string>& only);
+// For a preview, and for the apply of a change set.
+void refuse_options_of_one_root(const RunOptions& options);
 void add_preview_flags(CLI::App& command, RunOptions& options);
 
 // Whether a command, by its name, tells what happens as the others here do: with -json as JSON.

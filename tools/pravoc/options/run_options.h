@@ -14,6 +14,7 @@ struct RunOptions : driver::RunRequest {
   std::vector<std::string> dismiss;
   std::vector<std::string> roots;  // of `plan DIR/...`
   std::string since;
+  std::vector<std::string> only;
   bool markdown = false;
   bool timings = false;
   std::string timings_out;

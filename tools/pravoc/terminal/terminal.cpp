@@ -73,6 +73,8 @@ std::string Terminal::paint(Style style, std::string_view text) const {
 
 void Terminal::write(std::string_view text) const {
   std::string out = escaped(text);
+  for (size_t line = 0; !prefix_.empty() && line < out.size(); line = std::min(out.find('\n', line), out.size()) + 1)
+    out.insert(line, prefix_);
   // Scripts search for Terraform's spelling. This covers the messages that are not diagnostics.
   if (stream_ == stderr && stands_in_for() != Dialect::NotChosen) {
     if (out.starts_with("error: ")) out[0] = 'E';

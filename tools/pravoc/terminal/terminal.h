@@ -22,6 +22,12 @@ class Terminal {
   // colour (no-color.org).
   Terminal(std::FILE* stream, bool no_color);
 
+  // Starts each line of write() with this text, for one of several runs that share the stream. None can draw in place.
+  void set_prefix(std::string prefix) {
+    prefix_ = std::move(prefix);
+    interactive_ = false;
+  }
+
   bool interactive() const { return interactive_; }
   bool color() const { return color_; }
   unsigned width() const { return width_; }  // columns; 78 where there is no terminal
@@ -43,6 +49,7 @@ class Terminal {
 
  private:
   std::FILE* stream_;
+  std::string prefix_;
   bool interactive_ = false;
   bool color_ = false;
   unsigned width_ = 78;

@@ -1,8 +1,8 @@
 // What the components of a plan's walk share with it.
 #pragma once
 
+#include "runtime/exec/core/upstream_roots.h"
 #include "runtime/exec/plan/parts/round_reads.h"
-#include "runtime/exec/plan/parts/upstream_roots.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/plan/make_change.h"
 #include "runtime/plan/object_parts.h"

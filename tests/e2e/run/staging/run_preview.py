@@ -40,6 +40,9 @@ class Previews(StagedCase):
     def test_the_guide(self):
         self.follow_guide("several-roots.md")
 
+    def test_the_guide_on_deploying(self):
+        self.follow_guide("deploying.md")
+
     def test_causes_cross_roots(self):
         self.applied_chain()
         self.pravoc("plan", "-detailed-exitcode", "./...")
@@ -191,7 +194,6 @@ class Previews(StagedCase):
 
     def test_nothing_is_saved(self):
         self.write(root("net", 1))
-        self.fails_with("cannot be saved", "plan", "-out=plan", "./...")
         self.fails_with("shows no values", "plan", "-show-sensitive", "./...")
         self.pravoc("plan", "./...")
         self.assertFalse((self.path / "net/terraform.tfstate").exists())

@@ -240,10 +240,6 @@ class Rounds(StagedCase):
         self.apply(STAGED, "-policy=../p.cue", code=1)
         self.assertEqual(self.names(), ["a"])
 
-    def test_apply_of_several_roots_is_refused(self):
-        self.write(KEYS)
-        self.fails_with("only `plan` takes several roots", "apply", "./...")
-
     def test_rounds_need_one_state_file(self):
         self.write(KEYS + EACH)
         self.fails_with("cannot be used with -state-out", "apply", "-auto-approve", STAGED, "-state-out=other")

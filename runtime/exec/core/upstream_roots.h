@@ -2,10 +2,12 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "ir/value/value.h"
+#include "runtime/plan/change.h"
 #include "runtime/plan/secret_flow.h"
 
 namespace pravo::runtime {
@@ -28,7 +30,9 @@ struct PlannedRoot {
   std::string name;
   bool is_specification = false;
   std::map<std::string, PlannedOutput> outputs;
-  TextSet secrets{};  // of its SecretFlow
+  TextSet secrets{};                       // of its SecretFlow
+  std::vector<InstanceChange> changes{};   // without no-ops and reads
+  std::set<const PlannedRoot*> earlier{};  // the roots that it reads, also indirectly
 };
 
 class UpstreamRoots {
@@ -40,6 +44,8 @@ class UpstreamRoots {
 
   virtual ~UpstreamRoots() = default;
   virtual Answer find(const StateIdentity& state, const std::string& reader) = 0;
+  // The changes of the roots that find() has given, and of those before them.
+  virtual std::vector<const InstanceChange*> earlier_changes() const = 0;
 };
 
 }  // namespace pravo::runtime

@@ -1,0 +1,36 @@
+"""The blocks and commands that the tests of change sets share."""
+from project_case import ProjectCase, block
+
+
+def data(name, *lines):
+    return block(f'resource "terraform_data" "{name}"', *lines)
+
+
+def runs(command):
+    return block('provisioner "local-exec"', f'command = "{command}"')
+
+
+def output(value, *lines):
+    return block('output "o"', f"value = {value}", *lines)
+
+
+def reads(root):
+    """Declares `local.up`, which is the output `o` of that root."""
+    return block('data "terraform_remote_state" "up"', 'backend = "local"',
+                 f'config = {{ path = "../{root}/terraform.tfstate" }}') + block(
+        "locals", "up = data.terraform_remote_state.up.outputs.o")
+
+
+class Roots(ProjectCase):
+    def approve(self, *arguments, name="changes", **options):
+        return self.pravoc("plan", f"-out={name}", *arguments, "./...", **options)
+
+    def deploy(self, *arguments, name="changes", **options):
+        """Returns the status of each root, and keeps the diagnostics as `errors`."""
+        roots = self.json("apply", "-json", *arguments, name, **options)["roots"]
+        self.errors = "\n".join(error for root in roots for error in root["errors"])
+        return {root["directory"]: root["status"] for root in roots}
+
+    def commit(self):
+        self.write(".gitignore", "terraform.tfstate*\n.terraform*\nchanges\n")
+        self.pravoc("-ec", "git init -q; git add -A; git -c user.name=t -c user.email=t@t commit -qm.", program="sh")

@@ -1,0 +1,169 @@
+#!/usr/bin/env python3
+"""`apply FILE` applies what the change set has, continues after a failure, and refuses anything else."""
+import hashlib
+import json
+import unittest
+
+from advice import follow
+from project_case import block
+from roots import Roots, data, output, reads, runs
+
+SECRET = "Zq7vK2xw9Rt4Lm8p"
+FROM_FILE = data("a", 'input = jsondecode(file("input.json"))')
+
+
+class ChangeSets(Roots):
+    def chain(self, version=1):
+        self.write({"net/main.tf": data("a", f"triggers_replace = {version}") + output("terraform_data.a.id"),
+                    "app/main.tf": reads("net") + data("a", "input = [local.up, plantimestamp()]")})
+
+    def test_from_the_plan_to_the_apply(self):
+        self.chain()
+        planned = self.approve()
+        self.assertIn("+ triggers_replace = 1", follow(self.project, planned, "Review it with `pravoc show {}`").stdout)
+        for form in ("-markdown", "-html", "-json", "-summary"):
+            self.says(f"show {form} changes", "terraform_data.a")
+        done = follow(self.project, planned, "apply it with `pravoc apply {}`").stdout
+        self.assertRegex(done, r"(?s)net: terraform_data.a: Creation complete.*app: terraform_data.a: Creating")
+        self.assertEqual(self.deploy(), {"net": "already-applied", "app": "already-applied"})
+
+    def test_one_question(self):
+        self.chain()
+        self.says("apply ./...", "+ triggers_replace = 1", "Nothing was changed", stdin="no\n", code=1)
+        self.says("apply -input=false ./...", "[approval-required]", code=1)
+        self.assertFalse(list(self.path.glob("*/terraform.tfstate")))
+        self.assertEqual(self.says("apply ./...", "Deployment complete", stdin="yes\n").count("Type `yes`"), 1)
+
+    def test_what_is_within_an_update(self):
+        old, new = {"a": 1, "b": 1, "c": 1, "list": [1]}, {"a": 2, "b": 2, "c": 1, "list": [1, 2]}
+        for later, status in ((new, "applied"), (new | {"b": 1}, "applied"), (old, "unchanged"),
+                              (new | {"b": 3}, "refused"), (new | {"c": 2}, "refused"), (new | {"d": 1}, "refused"),
+                              (new | {"list": [2, 1]}, "refused"), (new | {"a": 0}, "refused"), (None, "refused")):
+            with self.subTest(later):
+                self.write({"net/main.tf": FROM_FILE, "net/input.json": json.dumps(old)})
+                self.apply("./...")
+                self.write("net/input.json", json.dumps(new))
+                self.approve()
+                self.write("net/input.json", json.dumps(later))
+                self.assertEqual(self.deploy(code=int(status == "refused")), {"net": status})
+
+    def test_elements_of_sets(self):
+        for later, status in (("acd", "applied"), ("abc", "applied"), ("acde", "refused"), ("cd", "refused")):
+            self.write({"net/main.tf": data("a", 'input = toset(split("", file("x")))'), "net/x": "ab"})
+            self.apply("./...")
+            self.write("net/x", "acd")
+            self.approve()
+            self.write("net/x", later)
+            self.assertEqual(self.deploy(code=None), {"net": status}, later)
+
+    def test_a_refused_root_holds_up_only_its_readers(self):
+        self.chain()
+        self.write({"net/main.tf": FROM_FILE + output(1), "net/input.json": "1", "other/main.tf": data("a")})
+        self.approve()
+        self.write("net/input.json", "2")
+        self.says("apply changes", "differs from the approved one in `input`", "+ input = 2", "app: Waits for `net`",
+                  "other: Applied", "[change-not-approved]", code=1)
+        self.assertEqual([path.parent.name for path in self.path.glob("*/terraform.tfstate")], ["other"])
+
+    def test_other_sources_and_inputs_stop_all_roots(self):
+        self.chain()
+        self.write({f"{root}/v.tf": 'variable "region" { default = "a" }' for root in ("net", "app")})
+        self.approve("-var=region=b")
+        self.says("apply changes", "`region` was set for the plan", code=1)
+        self.says("apply -var=region=c changes", "`region` has another value", code=1)
+        self.write("app/more.tf", "# an edit")
+        self.assertEqual(self.deploy("-var=region=b", code=1), {"net": "waiting", "app": "refused"})
+        self.remove("app/more.tf")
+        self.says("apply -strict -var=region=b changes", "[option-not-planned]", code=1)
+        self.says("apply -target=terraform_data.a changes", "takes none of", code=1)
+        self.deploy("-var=region=b")
+
+    def test_no_replacement_is_repeated(self):
+        self.write({"net/main.tf": data("a", "triggers_replace = uuid()", runs("echo >>count")) + data(
+            "b", "triggers_replace = terraform_data.a.id", "lifecycle { create_before_destroy = true }",
+            runs("test ! -e broken")) + output("terraform_data.b.id"), "app/main.tf": reads("net") + output("local.up")})
+        for count in (1, 2):
+            self.approve()
+            self.write("net/broken", "")
+            for _ in range(2):
+                self.assertEqual(self.deploy(code=1), {"net": "failed", "app": "waiting"})
+            self.remove("net/broken")
+            self.assertEqual(self.deploy(), {"net": "applied", "app": "applied"})
+            self.assertEqual(self.read("net/count"), "\n" * count)
+            self.assertNotIn("pravo_deployment", self.read("net/terraform.tfstate"))
+
+    def test_an_old_change_set_undoes_nothing(self):
+        for later in (["2", "1"], ["1"]):
+            self.write({"net/main.tf": FROM_FILE, "net/input.json": "1"})
+            self.apply("./...")
+            self.write("net/input.json", "2")
+            self.approve()
+            for value in later:
+                self.write("net/input.json", value)
+                self.apply("./...")
+            self.write("net/input.json", "2")
+            self.says("apply changes", "could undo a later deployment", code=1)
+        self.apply(cwd="net")
+        self.assertEqual(self.deploy(), {"net": "unchanged"})
+
+    def test_another_apply_ends_an_attempt(self):
+        self.write("net/main.tf", data("a", runs("test -e ready")))
+        self.approve()
+        self.deploy(code=1)
+        self.pravoc("destroy", "-auto-approve", cwd="net")
+        self.write("net/ready", "")
+        self.assertEqual(self.deploy(code=1), {"net": "refused"})
+
+    def test_deferred_blocks_need_a_new_approval(self):
+        self.write({"net/main.tf": data("a") + data("b", "for_each = toset([terraform_data.a.id])") +
+                    output("one(values(terraform_data.b)).id"),
+                    "app/main.tf": reads("net") + data("a", "for_each = toset([local.up])")})
+        self.approve()
+        self.assertEqual(self.deploy("-detailed-exitcode", code=2), {"net": "incomplete", "app": "waiting"})
+        self.says("apply changes", "need a new approval", code=1)
+        self.approve()
+        self.assertEqual(self.deploy(code=1), {"net": "applied", "app": "refused"})
+        self.apply("./...")
+        self.pravoc("plan", "-detailed-exitcode", "./...")
+
+    def test_no_secret_and_no_digest_of_one(self):
+        for declaration in ("sensitive = true", ""):
+            self.write({"net/main.tf": block('variable "db_password"', declaration) + data(
+                "a", 'input = { p = var.db_password, url = "pg://u:${var.db_password}@h" }') +
+                output("var.db_password", "sensitive = true"),
+                "app/main.tf": reads("net") + data("a", 'input = "x ${local.up}"')})
+            for number in "12":
+                self.environment["TF_VAR_db_password"] = SECRET + number
+                self.approve()
+                text = self.read("changes")
+                salt = json.loads(text)["contents"]["id"]
+                for value in (f.format(SECRET + n) for f in ("{}", "x {}", "pg://u:{}@h") for n in "12"):
+                    self.assertNotIn(hashlib.sha256((salt + value).encode()).hexdigest()[:16], text)
+                self.assertNotIn(SECRET, text + self.says("apply changes"))
+
+    def test_files_that_cannot_be_applied(self):
+        self.chain()
+        self.approve()
+        text = self.read("changes")
+        for damaged, message in ((text[:-9], "damaged"), (text.replace("create", "update"), "damaged"),
+                                 (text.replace(":1,", ":2,", 1), "needs a newer pravoc")):
+            self.write("changes", damaged)
+            self.says("apply changes", message, code=1)
+        self.write("app/main.tf", "invalid")
+        self.approve(code=1)
+        self.says("apply changes", "`app` has no plan", code=1)
+        self.says("plan -out=net/main.tf ./...", "exists and is no plan", code=1)
+
+    def test_a_renamed_root(self):
+        self.write("docs/main.tf", data("a"))
+        self.apply("./...")
+        self.commit()
+        self.write("site/main.tf", self.read("docs/main.tf"))
+        self.remove("docs/main.tf")
+        self.says("plan -strict -since=HEAD ./...", "[root-renamed]", "was deleted", code=1)
+        (self.path / "docs/terraform.tfstate").rename(self.path / "site/terraform.tfstate")
+        self.assertNotIn("warning", self.says("plan -strict -since=HEAD ./..."))
+
+
+if __name__ == "__main__":
+    unittest.main()

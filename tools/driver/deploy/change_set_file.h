@@ -1,0 +1,19 @@
+// The file of `plan -out=FILE DIR/...` (docs/decisions/change-sets.md).
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "tools/driver/preview/preview.h"
+
+namespace pravo::driver {
+
+bool looks_like_change_set(std::string_view text);
+// False for a pipe, which can be read only once.
+bool is_change_set_file(const std::string& path);
+std::string format_change_set(Preview change_set);
+// Nothing if it is damaged or of another version, which `error` then says.
+std::optional<Preview> parse_change_set(std::string_view text, std::string& error);
+
+}  // namespace pravo::driver

@@ -1,0 +1,201 @@
+#include "tools/driver/deploy/deployment.h"
+
+#include <array>
+#include <atomic>
+#include <filesystem>
+#include <map>
+
+#include "ir/diagnostics/repository.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/preview/root_queue.h"
+#include "tools/driver/run/plan_review.h"
+#include "tools/driver/run/unconfirmed_creates.h"
+
+namespace pravo::driver {
+
+namespace {
+
+using DeployStatus = RootDeployment::Status;
+
+EarlierAttempt attempt_in(const runtime::State& state, const std::string& id) {
+  EarlierAttempt out{state.applies.deployment.id == id};
+  state.for_each([&](const runtime::StateResource& resource) {
+    for (const runtime::StateInstance& instance : resource.instances)
+      if (instance.current && instance.current->deployment == id && !instance.current->tainted)
+        out.finished.insert(InstanceAddress{resource.address, instance.key}.to_string());
+  });
+  return out;
+}
+
+class RootDeployer : public RunListener {
+ public:
+  RootDeployer(const RootPreview& approved, RunRequest request, RootRuns& runs, RootDeployment& out)
+      : approved_(approved), request_(std::move(request)), runs_(runs), out_(out) {
+    if (approved.basis.is_strict) request_.strict = true;
+  }
+
+  // Without a lock or a provider's request. Waiting if nothing stands in the way.
+  DeployStatus check() {
+    request_.lock = false;
+    if (std::error_code ignored; !std::filesystem::is_directory(out_.root.directory, ignored)) {
+      out_.errors.emplace_back("there is no such directory; run `apply` in the directory in which `plan` was run");
+      return DeployStatus::Failed;
+    }
+    const std::unique_ptr<Run> run = runs_.open(out_.root, request_, *this);
+    if (!run) return DeployStatus::Failed;
+    return check_basis(*run, approved_.basis, request_.deployment) ? DeployStatus::Waiting : DeployStatus::Refused;
+  }
+
+  DeployStatus deploy(RunListener& progress) {
+    const std::unique_ptr<Run> run = runs_.open(out_.root, request_, *this, RunOperation::Apply);
+    if (!run) return DeployStatus::Failed;
+    const DeployStatus status = plan_and_apply(*run, progress);
+    return run->close() || status == DeployStatus::Refused ? status : DeployStatus::Failed;
+  }
+
+ private:
+  DeployStatus plan_and_apply(Run& run, RunListener& progress) {
+    const std::string& id = request_.deployment;
+    if (!check_basis(run, approved_.basis, id)) return DeployStatus::Refused;
+    std::optional<runtime::State> state = run.read_state(runtime::Recovery::InMemory);
+    if (!state) return DeployStatus::Failed;
+    if (state->applies.deployment == runtime::DeploymentRecord{id, true}) return DeployStatus::AlreadyApplied;
+    const EarlierAttempt attempt = attempt_in(*state, id);
+    const StateVersion& planned = approved_.basis.version;
+    const bool is_current =
+        attempt.exists || (state->serial == planned.serial && run.is_recovered() == planned.is_recovered &&
+                           (planned.serial == 0 || state->lineage == planned.lineage));
+    // Writing the changes of a journal raises the serial, so that comes after the comparison.
+    if (is_current && !run.state().pending_journal().empty()) {
+      run.diags = Diagnostics();
+      state = run.read_state();
+    }
+    if (!state || !plan_again(run, std::move(*state), progress)) return DeployStatus::Failed;
+    const bool has_changes = !find_unapproved(*plan_, run.schemas(), {}, Outliner(id), {}).empty();
+    if (!is_current && !has_changes && plan_->deferrals.empty()) return DeployStatus::Unchanged;
+    if (!is_current)
+      run.diags.emit({}, diag::ChangeSetOutdated,
+                     "its state has changed since the plan, so this could undo a later deployment");
+    if (!is_approved(run, attempt) || !is_current) return DeployStatus::Refused;
+    refuse_second_creates(run.unconfirmed(), *plan_, run.diags);
+    if (!run.satisfies_policies(*plan_) || !run.report()) return DeployStatus::Failed;
+    run.observe(progress);
+    progress.approved(*plan_);
+    const runtime::ApplyResult result = run.apply(*plan_);
+    out_.counts = {result.imported, result.added, result.changed, result.destroyed, result.forgotten, result.invoked};
+    if (!result.ok || result.interrupted) return DeployStatus::Failed;
+    return result.is_incomplete ? DeployStatus::Incomplete
+           : has_changes        ? DeployStatus::Applied
+                                : DeployStatus::Unchanged;
+  }
+
+  bool plan_again(Run& run, runtime::State state, RunListener& progress) {
+    std::optional<runtime::PlanOptions> options = plan_options(request_, run.addresses(), run.diags);
+    if (!options) return false;
+    options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
+    options->timestamp = approved_.basis.timestamp;
+    progress.planning(state);
+    runtime::PlanResult result = run.plan(*options, std::move(state));
+    plan_ = std::move(result.plan);
+    return result.ok;
+  }
+
+  bool is_approved(Run& run, const EarlierAttempt& attempt) {
+    std::set<std::string> subjects;
+    for (const auto& [subject, difference] :
+         find_unapproved(*plan_, run.schemas(), approved_.approved, Outliner(request_.deployment), attempt)) {
+      auto report = run.diags.emit({}, diag::ChangeNotApproved, printable(subject), difference);
+      if (approved_.review.count(runtime::RowKind::Defer) > 0)
+        report.note({}, "the change set has deferred blocks in this root, and those need a new approval");
+      subjects.insert(runtime::visible_line(subject));
+    }
+    if (subjects.empty()) return true;
+    for (ReviewChange& row : review_plan(*plan_, run.schemas()).changes)
+      if (row.kind != runtime::RowKind::Drift && subjects.contains(row.address))
+        out_.unapproved.push_back(std::move(row));
+    return false;
+  }
+
+  // The preview has shown the warnings of the configuration.
+  void compiled(const Compilation& compilation) override {
+    if (compilation.diags.has_errors()) report(compilation, compilation.diags);
+  }
+
+  void report(const Compilation& compilation, const Diagnostics& reported) override {
+    const Diagnostics published = published_diagnostics(compilation, reported, plan_.get());
+    add_error_lines(compilation, published, out_.errors);
+    runs_.report(out_.root, compilation, published);
+  }
+
+  const RootPreview& approved_;
+  RunRequest request_;
+  RootRuns& runs_;
+  RootDeployment& out_;
+  std::unique_ptr<runtime::Plan> plan_;
+};
+
+// Returns for each root the ones that must succeed before it.
+std::vector<std::set<size_t>> order_roots(const std::vector<RootPreview>& roots, RootQueue& queue) {
+  std::map<std::string, size_t> by_label;
+  for (size_t i = 0; i < roots.size(); ++i) by_label[roots[i].label()] = i;
+  std::vector<std::set<size_t>> out(roots.size());
+  // What the plans have read takes precedence over what the sources suggest.
+  for (const auto labels : {&RootPreview::reads, &RootPreview::earlier})
+    for (size_t i = 0; i < roots.size(); ++i)
+      for (const std::string& label : roots[i].*labels)
+        if (const auto found = by_label.find(label); found != by_label.end() && queue.add_order(i, found->second))
+          out[i].insert(found->second);
+  // The environments of one directory would overwrite each other's generated files.
+  for (size_t i = 0; i < roots.size(); ++i)
+    for (size_t other = 0; other < i; ++other)
+      if (roots[other].directory == roots[i].directory) queue.add_order(i, other);
+  return out;
+}
+
+}  // namespace
+
+std::string_view status_text(RootDeployment::Status status) {
+  constexpr std::array<std::string_view, 7> kNames = {"applied", "unchanged", "already-applied", "incomplete",
+                                                      "refused", "failed",    "waiting"};
+  return kNames[static_cast<size_t>(status)];
+}
+
+std::vector<RootDeployment> deploy(const Preview& change_set, const RunRequest& options, const PreviewHost& host,
+                                   const MakeRootListener& make_listener) {
+  const std::vector<RootPreview>& roots = change_set.roots;
+  RunRequest request = options;
+  request.deployment = change_set.id;
+  request.refresh = change_set.refresh;
+  request.minimal_refresh = change_set.minimal_refresh;
+  if (!request.preflight) request.preflight = find_preflight_mode(change_set.preflight);
+  std::vector<RootDeployment> out(roots.size());
+  RootRuns runs(host);
+  // The wrong checkout or a forgotten variable must not leave half a deployment.
+  std::atomic<size_t> next = 0;
+  RootRuns::on_workers([&] {
+    for (size_t i = next++; i < roots.size(); i = next++) {
+      out[i].root.directory = roots[i].directory;
+      out[i].root.environment = roots[i].environment;
+      out[i].status = RootDeployer(roots[i], request, runs, out[i]).check();
+    }
+  });
+  if (std::ranges::any_of(out, [](const RootDeployment& root) { return root.status != DeployStatus::Waiting; }))
+    return out;
+  RootQueue queue(std::vector<RootQueue::Root>(roots.size()));
+  const std::vector<std::set<size_t>> needs = order_roots(roots, queue);
+  RootRuns::on_workers([&] {
+    while (const std::optional<size_t> index = queue.take()) {
+      RootDeployment& root = out[*index];
+      for (const size_t other : needs[*index])
+        if (!out[other].is_done()) root.waits_for.push_back(roots[other].label());
+      if (std::string obstacle = runs.obstacle(root.root); !obstacle.empty())
+        root.errors.push_back(std::move(obstacle));
+      else if (root.waits_for.empty())
+        root.status = RootDeployer(roots[*index], request, runs, root).deploy(*make_listener(root.root));
+      queue.finish(*index, std::nullopt);
+    }
+  });
+  return out;
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,115 @@
+#include "tools/pravoc/commands/deploy.h"
+
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/repository.h"
+#include "ir/diagnostics/runtime.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/deploy/change_set_file.h"
+#include "tools/pravoc/commands/preview.h"
+#include "tools/pravoc/formats/deployment_output.h"
+#include "tools/pravoc/formats/preview_output.h"
+#include "tools/pravoc/options/json_into.h"
+#include "tools/pravoc/options/run_flags.h"
+#include "tools/pravoc/ui/ask.h"
+#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/ui/text_ui.h"
+
+namespace pravo::cli {
+
+namespace {
+
+// A base class, so that it outlives the TextUi that writes to it.
+struct SessionOfRoot {
+  SessionOfRoot(const Session& shared, const std::string& label, bool is_quiet) {
+    own.no_color = shared.no_color;
+    own.display.concise = shared.display.concise || is_quiet;
+    own.out().set_prefix(runtime::visible_line(label) + ": ");
+  }
+
+  Session own;
+};
+
+class RootProgress : private SessionOfRoot, public TextUi {
+ public:
+  RootProgress(const Session& shared, const std::string& label, bool is_quiet)
+      : SessionOfRoot(shared, label, is_quiet), TextUi(own) {}
+
+  void planning(const runtime::State& prior) override {
+    if (!own.display.concise) own.out().write("Planning again...\n");
+    TextUi::planning(prior);
+  }
+};
+
+std::optional<driver::Preview> read_change_set(const RunOptions& options, Session& session) {
+  runtime::FileError ignored;
+  std::optional<driver::Preview> out =
+      open_change_set(runtime::read_file(options.plan_file, ignored).value_or(""), options.plan_file, session);
+  if (!out) return out;
+  const std::string environment = Environment().get(driver::kEnvironmentVariable);
+  for (const driver::RootPreview& root : out->roots) {
+    const auto refuse = [&](DiagnosticKind kind, std::string_view why) {
+      report_error(session, kind,
+                   fmt::format("the change set cannot be applied: `{}` {}", printable(root.label()), why));
+      return std::nullopt;
+    };
+    if (!root.has_plan()) return refuse(diag::PlanIncomplete.kind, "has no plan; correct its errors, and plan again");
+    if (!environment.empty() && !root.environment.empty() && root.environment != environment)
+      return refuse(diag::EnvironmentConflict.kind, "is not in the selected environment; plan again with that one");
+    if (options.strict == true && !root.basis.is_strict)
+      return refuse(diag::OptionNotPlanned.kind, "was planned without -strict");
+  }
+  return out;
+}
+
+std::optional<driver::Preview> preview_and_ask(const RunOptions& options, Session& session) {
+  std::optional<driver::Preview> out = make_preview(options, driver::PreviewUse::ChangeSet, session);
+  if (!out) return out;
+  if (!options.json) session.out().write(preview_text(*out, !session.display.summary) + '\n');
+  if (!out->has_all_plans()) {
+    print_json(session, options.json, [&] { return preview_json(*out); });
+    return std::nullopt;
+  }
+  if (options.auto_approve || std::ranges::all_of(out->roots, [](const auto& root) { return root.approved.empty(); }))
+    return out;
+  if (!options.input) {
+    report_error(session, diag::ApprovalRequired.kind,
+                 "-input=false disables prompts; use -auto-approve or apply a change set");
+    return std::nullopt;
+  }
+  const auto ask = [&] { session.out().write("Apply these changes to all roots? Type `yes` to confirm: "); };
+  const bool is_approved = read_answer(ask, /*hidden=*/false) == "yes";
+  session.out().write(is_approved ? "\n" : "Nothing was changed.\n");
+  return is_approved ? std::move(out) : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<driver::Preview> open_change_set(std::string_view text, const std::string& path, Session& session) {
+  std::string error;
+  std::optional<driver::Preview> out = driver::parse_change_set(text, error);
+  if (!out)
+    report_error(session, diag::PlanUnreadable.kind, fmt::format("the change set `{}` {}", printable(path), error));
+  return out;
+}
+
+bool run_deployment(const RunOptions& options, Session& session) {
+  refuse_options_of_one_root(options);
+  if (!options.state_out_path.empty() || !options.backup_path.empty() || session.display.show_sensitive) {
+    report_usage_error(session, "an apply of several roots takes none of -state-out, -backup and -show-sensitive");
+    return false;
+  }
+  const auto change_set = options.roots.empty() ? read_change_set(options, session) : preview_and_ask(options, session);
+  if (!change_set) return false;
+  const std::vector<driver::RootDeployment> roots = driver::deploy(
+      *change_set, for_several_roots(options), preview_host(session), [&](const affected::AffectedRoot& root) {
+        return std::make_unique<RootProgress>(session, root.label(), options.json);
+      });
+  print_json(session, options.json, [&] { return deployment_json(roots); });
+  if (!options.json) session.out().write(deployment_text(roots));
+  if (std::ranges::all_of(roots, &driver::RootDeployment::is_done)) return true;
+  session.exit_code = kChanges;
+  return options.detailed_exitcode && std::ranges::all_of(roots, [](const auto& root) { return root.errors.empty(); });
+}
+
+}  // namespace pravo::cli
