@@ -5,16 +5,35 @@
 
 #include "runtime/exec/core/order.h"
 #include "tools/driver/review/review.h"
+#include "tools/driver/run/member_rules.h"
 
 namespace pravo::driver {
 
+// An attribute with members that no resource of its root manages. It is drift unless other roots manage them all.
+struct GainedMembers {
+  std::vector<Member> members;
+  ReviewChange row;
+};
+
 struct ClassifiedDrift {
   std::vector<ReviewChange> drift;
-  std::vector<ReviewChange> others;  // an object may be in both, with different attributes
+  std::vector<ReviewChange> others;   // an object may be in both, with different attributes
+  std::vector<GainedMembers> gained;  // in neither of the two yet
+};
+
+struct DriftContext {
+  const runtime::State& stored;  // before the plan
+  const MemberRules& rules;
+  const ManagedMembers& managed;
+  std::vector<std::string> exclusions;
+  std::string directory;
+  bool has_own_files = false;  // the state lies in this checkout, so its local files were generated here
 };
 
 // Of a normal plan whose secrets were traced.
 ClassifiedDrift classify_drift(const runtime::Plan& plan, const runtime::Order& order,
-                               runtime::RegistrySchemas& schemas);
+                               runtime::RegistrySchemas& schemas, const DriftContext& context);
+// Joins it with the row of the same object, if there is one.
+void add_drift_row(std::vector<ReviewChange>& rows, ReviewChange row);
 
 }  // namespace pravo::driver

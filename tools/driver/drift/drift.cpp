@@ -5,7 +5,10 @@
 
 #include <fmt/format.h>
 
+#include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/compile/work_tree.h"
 #include "tools/driver/run/plan_request.h"
 #include "tools/driver/run/plan_review.h"
 
@@ -18,7 +21,7 @@ class DriftReader : public RunListener {
   DriftReader(RootRuns& runs, RootDrift& out) : runs_(runs), out_(out) {}
 
   // False after an error.
-  bool read(const RunSettings& settings) {
+  bool read(const RunSettings& settings, std::vector<std::string> exclusions) {
     const std::unique_ptr<Run> run = runs_.open(out_.root, settings, *this);
     std::optional<runtime::PlanOptions> options = run ? plan_options({}, run->addresses(), run->diags) : std::nullopt;
     std::optional<runtime::State> state = options ? read_intended_state(*run) : std::nullopt;
@@ -29,10 +32,18 @@ class DriftReader : public RunListener {
       return false;
     }
     options->allows_deferral = options->traces_secrets = true;
-    runtime::PlanResult result = run->plan(*options, std::move(*state));
+    const std::string directory = run->host().environment.resolve(".");
+    const MemberRules rules(directory, *state);
+    if (std::string error = rules.error(); !error.empty()) out_.errors.push_back(std::move(error));
+    out_.managed = rules.managed_in(*state);
+    exclusions.insert(exclusions.end(), rules.exclusions().begin(), rules.exclusions().end());
+    const bool has_own_files = !run->state().is_remote() && runtime::lies_in(run->state().read_path(), directory);
+    runtime::PlanResult result = run->plan(*options, state->clone());
     plan_ = std::move(result.plan);
     if (!plan_) return false;
-    static_cast<ClassifiedDrift&>(out_) = classify_drift(*plan_, *run->context().order, run->schemas());
+    static_cast<ClassifiedDrift&>(out_) =
+        classify_drift(*plan_, *run->context().order, run->schemas(),
+                       {*state, rules, out_.managed, std::move(exclusions), directory, has_own_files});
     if (const size_t unread = count_objects(); unread > 0 && result.ok)
       out_.errors.push_back(
           fmt::format("{} of its objects wait for an unapplied change, and were not compared", unread));
@@ -63,9 +74,7 @@ class DriftReader : public RunListener {
     for (const Diagnostic& d : reported.all())
       if (d.severity == Severity::Error) errors.add(d);
     errors = published_diagnostics(compilation, errors, plan_.get());
-    std::vector<runtime::PlanFinding> findings;
-    add_findings(compilation, errors, findings);
-    for (const runtime::PlanFinding& finding : findings) out_.errors.push_back(runtime::visible_line(finding.text()));
+    add_error_lines(compilation, errors, out_.errors);
     runs_.report(out_.root, compilation, errors);
   }
 
@@ -74,10 +83,46 @@ class DriftReader : public RunListener {
   std::unique_ptr<runtime::Plan> plan_;
 };
 
+// The roots of the repository that the command has not selected. A state that cannot be read accounts for nothing.
+void add_members_of_other_roots(const std::vector<RootDrift>& selected, const RunSettings& settings,
+                                const Environment& process, ManagedMembers& out) {
+  const std::string top = work_tree_top(process.absolute_directory());
+  std::set<std::string> environments;
+  std::set<std::string> labels;
+  for (const RootDrift& one : selected) {
+    environments.insert(one.root.environment);
+    labels.insert(one.root.label());
+  }
+  for (const affected::AffectedRoot& root :
+       affected::find_affected({{(top.empty() ? "." : top) + "/..."}, {}, {}}).roots) {
+    const bool is_related =
+        root.environment.empty() || environments.contains("") || environments.contains(root.environment);
+    if (!is_related || labels.contains(root.label()) || root.kind == "terragrunt") continue;
+    std::optional<runtime::StateBackend> backend =
+        open_for_reading(in_root(process, root.directory, root.environment), settings);
+    Diagnostics ignored;
+    if (const auto state = backend ? runtime::StateManager(std::move(*backend)).read(ignored) : std::nullopt)
+      out.names.merge(MemberRules(root.directory, *state).managed_in(*state).names);
+  }
+}
+
+void judge_gained_members(std::vector<RootDrift>& roots, const RunSettings& settings, const Environment& process) {
+  ManagedMembers managed;
+  for (RootDrift& root : roots) managed.names.merge(root.managed.names);
+  const auto is_managed = [&](const GainedMembers& gained) {
+    return std::ranges::all_of(gained.members, [&](const Member& member) { return managed.covers(member); });
+  };
+  if (!std::ranges::all_of(roots, [&](const RootDrift& root) { return std::ranges::all_of(root.gained, is_managed); }))
+    add_members_of_other_roots(roots, settings, process, managed);
+  for (RootDrift& root : roots)
+    for (const GainedMembers& gained : root.gained)
+      add_drift_row(is_managed(gained) ? root.others : root.drift, gained.row);
+}
+
 }  // namespace
 
 std::vector<RootDrift> find_drift(const std::vector<affected::AffectedRoot>& roots, RunSettings settings,
-                                  const PreviewHost& host) {
+                                  const std::vector<std::string>& exclusions, const PreviewHost& host) {
   settings.lock = false;
   settings.incremental = settings.strict = false;
   settings.preflight = PreflightMode::Off;
@@ -89,10 +134,11 @@ std::vector<RootDrift> find_drift(const std::vector<affected::AffectedRoot>& roo
       out[i].root = roots[i];
       if (std::string obstacle = runs.obstacle(roots[i]); !obstacle.empty())
         out[i].errors.push_back(std::move(obstacle));
-      else if (!DriftReader(runs, out[i]).read(settings) && out[i].errors.empty())
+      else if (!DriftReader(runs, out[i]).read(settings, exclusions) && out[i].errors.empty())
         out[i].errors.emplace_back("the read did not finish");
     }
   });
+  judge_gained_members(out, settings, host.environment);
   return out;
 }
 

@@ -11,11 +11,12 @@ namespace pravo::driver {
 
 struct RootDrift : ClassifiedDrift {
   affected::AffectedRoot root;
+  ManagedMembers managed;
   size_t objects = 0;               // that were read
   std::vector<std::string> errors;  // with any, there may be more drift
 };
 
 std::vector<RootDrift> find_drift(const std::vector<affected::AffectedRoot>& roots, RunSettings settings,
-                                  const PreviewHost& host);
+                                  const std::vector<std::string>& exclusions, const PreviewHost& host);
 
 }  // namespace pravo::driver

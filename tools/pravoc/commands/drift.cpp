@@ -34,7 +34,8 @@ void run_drift(const DriftOptions& options, Session& session) {
   if (listing.error.empty() && listing.roots.empty()) listing.error = "no root is selected";
   if (!listing.error.empty()) return report_error(session, diag::AffectedFailed.kind, listing.error);
   const driver::RunSettings& settings = options;
-  const std::vector<driver::RootDrift> roots = driver::find_drift(listing.roots, settings, preview_host(session));
+  const std::vector<driver::RootDrift> roots =
+      driver::find_drift(listing.roots, settings, options.excludes, preview_host(session));
   session.out().write_verbatim((options.json       ? drift_json
                                 : options.markdown ? drift_markdown
                                                    : drift_text)(roots, options.all));
@@ -57,6 +58,11 @@ void add_drift_command(CLI::App& app, Session& session) {
   const VariableOptions variables(*command);
   add_tag_option(*command, options->tags);
   add_parallelism_flag(*command, *options);
+  command
+      ->add_option("--exclude", options->excludes,
+                   "Count the changes of this module, resource or attribute as no drift; may be repeated")
+      ->type_name("ADDRESS[.ATTRIBUTE]")
+      ->allow_extra_args(false);
   command->add_flag("--all", options->all, "Also show the changes that the configuration does not depend on");
   command->add_flag("--json", options->json, "Print the result as JSON, without values");
   command->add_flag("--markdown", options->markdown, "Print the result for an issue or a job summary");

@@ -1,0 +1,128 @@
+#!/usr/bin/env python3
+# ctest-labels: terraform
+# ctest-cost: 50
+"""With real providers: the plans of several roots are judged together, and no stored fact is lost between runs."""
+import shutil
+import unittest
+
+import servers
+from project_case import block
+from roots import Roots, data, output, reads, runs
+
+MOUNT = block('resource "vault_mount" "a"', 'path = "ledger"', 'type = "kv"')
+IMPORT = block("import", "to = vault_mount.a", 'id = "ledger"')
+FORGET = block("removed", "from = vault_mount.a", "lifecycle { destroy = false }")
+POLICY = block('resource "vault_policy" "a"', 'name = "reader"', 'policy = "# narrow"')
+
+
+class WithVault(Roots):
+    providers = ("vault",)
+
+    def start(self, *roots):
+        server = self.enterContext(servers.Vault())
+        self.write({f"{root}/provider.tf": block('provider "vault"', f'address = "http://{server.address}"',
+                                                 f'token = "{server.token}"') for root in roots})
+        self.pravoc("init", "./...")
+        return server
+
+    def test_a_block_moves_to_another_root(self):
+        server = self.start("old", "new")
+        self.write({"old/main.tf": MOUNT, "new/main.tf": MOUNT})
+        self.says("plan -strict ./...", "[duplicate-identity]", code=1)
+        self.write("new/main.tf", "")
+        self.apply("./...")
+        server.call("POST", "ledger/mark", {"a": 1})
+        self.write({"old/main.tf": "", "new/main.tf": MOUNT})
+        self.says("apply -auto-approve ./...", "the root `new` creates it again", "`removed` block", code=1)
+        self.write("new/main.tf", MOUNT + IMPORT)
+        self.says("apply -auto-approve ./...", "which the root `new` imports", code=1)
+        self.write("old/main.tf", FORGET)
+        self.says("apply -strict -auto-approve ./...", "1 imported", "1 forgotten")
+        self.assertIsNotNone(server.call("GET", "ledger/mark"))
+
+    def test_an_equal_name_on_another_server(self):
+        self.start("dev")
+        self.start("prod")
+        self.write({"dev/main.tf": POLICY, "prod/main.tf": POLICY})
+        self.apply("-strict", "./...")
+        self.write("dev/main.tf", "")
+        self.says("apply -auto-approve -strict ./...", "1 destroyed")
+
+    def test_a_name_that_an_earlier_root_frees(self):
+        self.start("old", "new")
+        self.write({"old/main.tf": MOUNT + output(1), "new/main.tf": reads("old")})
+        self.apply("./...")
+        self.write({"old/main.tf": output(1), "new/more.tf": MOUNT})
+        self.says("plan -strict ./...", "[move-missing]", "`allow_destroy`", code=1)
+        self.write("old/pravoc.hcl", block("plan", 'allow_destroy = ["vault_mount.a"]'))
+        self.says("apply -auto-approve -strict ./...", "new: Applied: 1 added")
+
+    def test_a_mount_that_an_earlier_root_creates(self):
+        def secret(path):
+            return reads("relay") + block('resource "vault_kv_secret" "a"', f'path = "{path}/a"', 'data_json = "{\\"a\\":1}"')
+
+        self.start("store", "app")
+        self.write({"store/main.tf": MOUNT + output("vault_mount.a.path"), "app/main.tf": secret("legder"),
+                    "relay/main.tf": reads("store") + output("local.up")})
+        self.says("plan -strict ./...", "[does-not-exist]", code=1)
+        self.write("app/main.tf", secret("${local.up}"))
+        self.says("apply -auto-approve -strict ./...", "app: Applied: 1 added")
+
+    def test_drift_that_a_failed_apply_has_stored(self):
+        server = self.start(".")
+        self.write(POLICY.replace("}", "depends_on = [terraform_data.a]\n}") +
+                   data("a", "triggers_replace = uuid()", runs("test ! -e broken")))
+        for ending in ("-refresh-only", "-refresh"):
+            self.apply()
+            server.call("PUT", "sys/policies/acl/reader", {"policy": "# wide"})
+            self.write("broken", "")
+            for _ in range(2):
+                self.apply(code=1)
+                self.says("drift", "changed vault_policy.a: policy", code=2)
+            self.remove("broken")
+            self.apply(ending)
+            self.pravoc("drift")
+
+
+class WithFiles(Roots):
+    providers = ("archive", "local")
+
+    def test_a_saved_plan_verifies_its_archive(self):
+        self.write({"code/handler": "one", "main.tf": 'variable "memory" { default = 1 }\n' + block(
+            'data "archive_file" "a"', 'type = "zip"', 'source_dir = "code"', 'output_path = "a.zip"') + data(
+            "a", "triggers_replace = [data.archive_file.a.output_path, data.archive_file.a.output_md5]",
+            "input = var.memory")})
+        self.pravoc("init")
+        self.pravoc("plan", "-out=saved")
+        archive = (self.path / "a.zip").rename(self.path / "kept")
+        self.assertIn("it is missing", self.refused("file-changed-after-plan", "apply", "saved").stderr)
+        self.write("a.zip", "an older one")
+        self.refused("file-changed-after-plan", "apply", "saved")
+        archive.rename(self.path / "a.zip")
+        self.says("apply saved", "1 added")
+        self.pravoc("plan", "-out=saved", "-var=memory=2")
+        self.remove("a.zip")
+        self.says("apply saved", "1 changed")
+
+    def test_a_deletion_that_a_failed_apply_has_stored(self):
+        self.write(data("a", "triggers_replace = uuid()", runs("test ! -e broken")) +
+                   block('resource "local_file" "a"', 'filename = "f"', "content = terraform_data.a.id"))
+        self.pravoc("init")
+        self.apply()
+        (self.path / "f").rename(self.path / "broken")
+        self.apply(code=1)
+        self.says("drift", "deleted local_file.a", code=2)
+
+    def test_a_generated_file_on_a_new_runner(self):
+        self.write("one/main.tf", block("terraform", block('backend "local"', 'path = "../shared.tfstate"')) +
+                   block('resource "local_file" "a"', 'filename = "inventory"', 'content = "a"'))
+        self.pravoc("init", cwd="one")
+        shutil.copytree(self.path / "one", self.path / "two", symlinks=True)
+        self.apply(cwd="one")
+        self.says("drift", "which are no drift: 1", cwd="two")
+        self.write("one/inventory", "edited")
+        self.says("drift", "local_file.a", cwd="one", code=2)
+
+
+if __name__ == "__main__":
+    unittest.main()
