@@ -2,7 +2,7 @@
 # ctest-labels: aws terraform
 # ctest-cost: 150
 # ctest-timeout: 1200
-"""The example pipeline under `act`, on moto: three roots with partial s3 backends, in two environments."""
+"""The example pipeline under `act`, on moto: seven levels of roots with partial s3 backends, in two environments."""
 import json
 import re
 import unittest
@@ -14,6 +14,7 @@ from harness import PRAVOC, SOURCE, Case, peers
 from project_case import block
 
 ENVIRONMENTS = ("dev", "prod")
+LEVELS = ("vpc", "db", "app", "l4", "l5", "l6", "l7")
 SETTINGS = block('roots "live/*"', 'environments = ["dev", "prod"]', 'var_files = ["${top}/${environment}.tfvars"]',
                  'backend_files = ["${top}/s3.tfbackend"]',
                  'backend = { bucket = "states-${environment}", key = basename(root) }')
@@ -46,14 +47,22 @@ class Pipeline(Case):
             "AWS_ENDPOINT_URL": url, "AWS_REGION": "us-east-1", "AWS_ACCESS_KEY_ID": "x", "AWS_SECRET_ACCESS_KEY": "y",
             "AWS_EC2_METADATA_DISABLED": "true", "TF_CLI_ARGS_init": f"-plugin-dir={mirror}", "HTTPS_PROXY": url,
             "ACT_DISABLE_VERSION_CHECK": "1", "XDG_CACHE_HOME": str(self.home / "cache")}
-        # run_setup.py tests the set-up action, and `gh` needs GitHub.
+        # run_setup.py tests the set-up action, and `gh` and artifacts need GitHub.
         self.tools = self.new_project({
-            "gh": f'#!/bin/bash\ncp "${{@: -1}}" {self.home}/comment\n',
+            "gh": f'#!/bin/bash\n[ $1 = api ] && exec cat {self.home}/approvals\ncp "${{@: -1}}" {self.home}/comment\n',
             "event.json": json.dumps({"pull_request": {"number": 1, "base": {"ref": "main"}, "head": {"ref": "w"}}})})
         (self.tools.path / "gh").chmod(0o755)
         (self.tools.path / "pravoc").symlink_to(PRAVOC)
-        self.tools.write("setup/action.yml", json.dumps({"name": "stand-in", "description": "", "runs": {
-            "using": "composite", "steps": [{"shell": "sh", "run": f'echo {self.tools.path} >>"$GITHUB_PATH"'}]}}))
+        (self.home / "approvals").write_text("[]")
+        self.project.environment["PATH"] = f"{self.tools.path}:{self.project.environment['PATH']}"
+        # `act` loses the outputs of steps in the inputs of a composite action, and with them the name.
+        artifact = f"{self.home}/artifact-$PRAVO_ENVIRONMENT"
+        for name, script in {"setup": f'echo {self.tools.path} >>"$GITHUB_PATH"',
+                             "upload": f"cp ${{{{ inputs.path }}}} {artifact}",
+                             "download": f"cp {artifact} ${{{{ inputs.path }}}}/changes.json"}.items():
+            self.tools.write(f"{name}/action.yml", json.dumps({
+                "name": "stand-in", "description": "", "inputs": {"name": {}, "path": {}},
+                "runs": {"using": "composite", "steps": [{"shell": "sh", "run": script}]}}))
         origin = f"{self.home}/origin"
         self.shell(f"git init -qb main; git init -q --bare {origin}; git remote add origin {origin}")
         self.commit({f".github/workflows/{file.name}": file.read_text()
@@ -77,6 +86,8 @@ class Pipeline(Case):
         done = self.project.run(
             event, "-P", "ubuntu-latest=-self-hosted", "--no-cache-server", "--container-daemon-socket=-",
             "--artifact-server-addr=127.0.0.1", f"--local-repository={action}={self.tools.path}/setup",
+            *[f"--local-repository=actions/{name}-artifact@v4={self.tools.path}/{name}"
+              for name in ("upload", "download")],
             *[f"--eventpath={self.tools.path}/event.json"] * (event == "pull_request"),
             program=peers.program("act"), code=code)
         return done.stdout
@@ -86,14 +97,16 @@ class Pipeline(Case):
                 for one in ENVIRONMENTS]
 
     def test_from_a_clone_to_production(self):
+        for source, name in zip(LEVELS[2:], LEVELS[3:]):
+            self.project.write(root(name, source, "."))
         self.commit(root("vpc", "", "v1") | root("db", "vpc", "d1") | root("app", "db", "a1") |
                     {f"{name}.tfvars": f'env = "{name}"\n' for name in ENVIRONMENTS} |
                     {"s3.tfbackend": "use_path_style = true\nuse_lockfile = true\n"})
-        self.assertIn("The order of the roots is not proved", self.act("push", code=1))
+        self.assertIn("the order of the affected roots is not proved", self.act("push", code=1))
         self.assertEqual(self.s3.list_objects_v2(Bucket="states-prod")["KeyCount"], 0)
         self.commit({"pravoc.hcl": SETTINGS})
         self.act("push")
-        self.assertEqual(self.deployed(), ["dev v1 d1 a1", "prod v1 d1 a1"])
+        self.assertEqual(self.deployed("l7"), ["dev v1 d1 a1 . . . .", "prod v1 d1 a1 . . . ."])
         self.shell("git push -q origin main")
 
         self.commit(root("vpc", "", "v2"))
@@ -103,23 +116,56 @@ class Pipeline(Case):
         self.assertRegex((self.home / "comment").read_text(), r"(?s)live/app \(prod\).*prod v2 d1 a2")
         self.s3.delete_object(Bucket="states-prod", Key="db.tflock")
 
-        self.ssm.delete_parameter(Name="gate-prod")
+        self.ssm.delete_parameter(Name="gate-dev")
         self.act("push", code=1)
-        self.assertEqual(self.deployed("vpc"), ["dev v2", "prod v2"])
-        self.assertEqual(self.deployed()[1], "prod v1 d1 a1")
-        self.put("gate-prod", "open")
+        self.assertEqual(self.deployed("vpc"), ["dev v1", "prod v1"])
+        self.put("gate-dev", "open")
         self.act("push")
         self.assertEqual(self.deployed(), ["dev v2 d1 a2", "prod v2 d1 a2"])
         self.assertEqual(self.shell("git ls-remote --tags origin").split(),
                          [self.shell("git rev-parse HEAD").strip(), "refs/tags/applied"])
 
-        self.assertIn("0 with drift, 6 clean", self.act("schedule"))
+        self.assertIn("0 with drift, 14 clean", self.act("schedule"))
         self.put("prod", "by hand")
         self.assertRegex(self.act("schedule", code=1), r"(?s)1 with drift.*live/db \(prod\): aws_ssm_parameter.a")
 
         self.shell("git reset -q --hard origin/main")
         self.assertIn("A later commit has been deployed", self.act("push", code=1))
         self.assertEqual(self.deployed("vpc"), ["dev v2", "prod v2"])
+
+    def start_small(self, files):
+        self.commit(files | {f"{name}.tfvars": f'env = "{name}"\n' for name in ENVIRONMENTS} | {
+            "s3.tfbackend": "use_path_style = true\n",
+            "pravoc.hcl": SETTINGS + block("check", 'exclude = ["**/examples"]')})
+
+    def test_two_unchanged_pull_requests_destroy_nothing_unseen(self):
+        self.start_small(root("app", "", "${length(terraform_data.mount)}") | {
+            "live/app/mount.tf": block('resource "terraform_data" "mount"', "count = local.a || local.b ? 1 : 0")} | {
+            f"live/app/{name}.tf": f"locals {{ {name} = true }}\n" for name in "ab"})
+        self.act("push")
+        self.shell("git push -q origin main")
+        for name in "ab":
+            self.shell("git reset -q --hard origin/main")
+            self.commit({f"live/app/{name}.tf": f"locals {{ {name} = false }}\n"})
+            self.act("pull_request")
+            self.assertIn("2 unchanged", (self.home / "comment").read_text())
+        self.commit({"live/app/a.tf": "locals { a = false }\n"})
+        self.assertRegex(self.act("push", code=1), r"(?s)destroy terraform_data.mount.*Nobody has approved")
+        self.assertEqual(self.deployed(), ["dev 1", "prod 1"])
+        (self.home / "approvals").write_text('[{"state": "approved", "environments": [{"name": "destroy"}]}]')
+        self.act("push")
+        self.assertEqual(self.deployed(), ["dev 0", "prod 0"])
+
+    def test_a_failed_apply_in_dev_stops_prod_and_no_example_is_deployed(self):
+        def runs(command):
+            return block('resource "terraform_data" "a"', block('provisioner "local-exec"', f'command = "{command}"'))
+
+        self.start_small(root("app", "", "a") | {
+            "live/app/step.tf": runs(f"touch {self.home}/ran-${{var.env}}; false"),
+            "modules/queue/examples/basic/main.tf": runs(f"touch {self.home}/ran-example"),
+            "demo/main.tf": runs(f"touch {self.home}/ran-demo")})
+        self.assertIn("its state would be lost with the runner", self.act("push", code=1))
+        self.assertEqual([path.name for path in self.home.glob("ran-*")], ["ran-dev"])
 
 
 if __name__ == "__main__":
