@@ -41,7 +41,8 @@ std::vector<Stage> find_stages(AffectedRoots& listing, const std::vector<std::st
       listing.error = fmt::format("`-groups` does not list the environment of `{}`", root.label());
     for (const std::string& label : root.earlier) {
       if (!by_label.contains(label) || stage_of[by_label[label]] <= stage) continue;
-      stage = stage_of[by_label[label]];
+      // All environments may use it, so it must not pass with the approval of dev.
+      stage = out.size() - 1;
       if (!root.environment.empty())
         listing.error = fmt::format("`{}` reads `{}`, whose environment comes later in `-groups`", root.label(), label);
     }

@@ -14,8 +14,8 @@ struct Stage {
   std::vector<std::vector<std::string>> groups{};
 };
 
-// The first stage has the roots without an environment, unless they read a later stage. Roots that a pipeline must not
-// apply move to `listing.omitted`. Sets `listing.error` if this order is not proved to be right.
+// The first stage has the roots without an environment, but one that reads an environment is in the last. Roots that a
+// pipeline must not apply move to `listing.omitted`. Sets `listing.error` if this order is not proved to be right.
 std::vector<Stage> find_stages(AffectedRoots& listing, const std::vector<std::string>& environments);
 
 }  // namespace pravo::affected
