@@ -77,6 +77,10 @@ class JournalWriter : public StateWriter {
   bool result(const InstanceAddress& address, std::string_view deposed, Action action, const State& state,
               Diagnostics& diags) override {
     schedule_.add_result(std::chrono::steady_clock::now());
+    // A change set may continue on another machine, where only the state can tell that this is done.
+    if (action == Action::Create && !state.applies.deployment.id.empty() && file_.is_remote() &&
+        (journal_ == nullptr || !journal_->has_mirror()))
+      must_write_ = true;
     if (journal_ == nullptr) return true;
     JournalRecord record = record_of(JournalRecord::Kind::Result, address, deposed, action);
     begun_.erase(record.address);
@@ -101,7 +105,7 @@ class JournalWriter : public StateWriter {
   bool checkpoint(State& state) override {
     auto now = std::chrono::steady_clock::now();
     if (!holds_lock(checkpoint_failures_)) return false;
-    if (!schedule_.is_due(now, is_worth_an_upload())) return true;
+    if (!std::exchange(must_write_, false) && !schedule_.is_due(now, is_worth_an_upload())) return true;
     schedule_.begin_write(now);
     state.compact();
     // The end will tell whether it matters: until then the journal has everything.
@@ -220,6 +224,7 @@ class JournalWriter : public StateWriter {
   std::set<std::string> settled_;
   std::unique_ptr<Journal> journal_;
   std::map<std::string, std::pair<std::string, PlannedName>> begun_;  // creates under way, by address: time and name
+  bool must_write_ = false;  // at the next checkpoint, whatever the schedule says
   bool failed_ = false;
   std::atomic<bool> lost_ = false;  // an intent did not reach the disk
   Diagnostics checkpoint_failures_;

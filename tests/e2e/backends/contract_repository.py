@@ -113,19 +113,20 @@ class RepositoryContract(BackendCase):
             project.says(f"{APPLY} -environment=prod", 'stage = "prod"', cwd=root)
         project.says("plan -environment=prod ./...", "2 unchanged")
 
-    def test_a_change_set_continues_in_a_new_clone(self):
+    def test_a_killed_change_set_continues_in_a_new_clone(self):
         def step(name, command, *lines):
             return block(f'resource "terraform_data" "{name}"', "triggers_replace = uuid()", *lines,
                          block('provisioner "local-exec"', f'command = "{command}"'))
 
         files = {"app/main.tf": self.backend("db") + step("a", f"echo >>{self.top}/count") +
-                 step("b", "test -e ready", "depends_on = [terraform_data.a]")}
+                 step("b", "test -e ready || { sleep 1; kill -9 $PPID; }", "depends_on = [terraform_data.a]")}
         project = self.repository(files)
         project.says("init ./...")
         for name in ("changes", "outdated"):
             project.says(f"plan -out=../{name} ./...")
-        project.says("apply ../changes", "app: Failed: 1 added", code=1)
+        project.says("apply -lock=false ../changes", code=-9)
         shutil.rmtree(project.path)
+        shutil.rmtree(self.top / ".local", ignore_errors=True)
         project = self.repository(files | {"app/ready": ""})
         project.says("init ./...")
         project.says("apply ../outdated", "[change-set-outdated]", code=1)
