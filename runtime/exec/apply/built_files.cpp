@@ -57,34 +57,50 @@ bool sends_file(const InstanceChange& change, const BuiltFile& file) {
   return false;
 }
 
-void check_built_file(const RunContext& context, const Plan& plan, const InstanceAddress& data, const BuiltFile& file,
-                      Diagnostics& diags) {
-  FileError ignored;
-  const std::optional<std::string> contents = read_file(context.environment.resolve(file.path), ignored);
-  if (contents && llvm::toHex(md5(*contents), true) == file.md5) return;
+// Null if there is none. A command may use only the digest, so its file need not exist.
+const InstanceChange* user_of(const RunContext& context, const Plan& plan, const BuiltFile& file,
+                              bool counts_commands) {
   const passes::DependencyGraph& graph = context.order->graph;
   const auto user = std::ranges::find_if(plan.changes, [&](const InstanceChange& change) {
     const NodeIndex block = declared_block(graph, change.address.resource);
     if (change.action == Action::NoOp || !change.after.is_compound() || block == kNoNode) return false;
-    // A command may use only the digest, but must not find an outdated file.
     const bool runs_command = change.action != Action::Update && !graph.info(block).provisioners.empty();
-    return sends_file(change, file) || (contents && runs_command && has_text_with(change.after, file.signs));
+    return sends_file(change, file) || (counts_commands && runs_command && has_text_with(change.after, file.signs));
   });
-  if (user == plan.changes.end()) return;
-  diags.emit({}, diag::FileChangedAfterPlan, fmt::format("the file that `{}` built", data.to_string()))
-      .note({}, fmt::format("it {}, and `{}` uses it", contents ? "has other contents" : "is missing",
-                            user->address.to_string()))
-      .help("copy the file at its `output_path` along with the plan, or run `pravoc plan` again");
+  return user == plan.changes.end() ? nullptr : &*user;
+}
+
+std::map<std::string, BuiltFile> built_files_of(const Plan& plan) {
+  std::map<std::string, BuiltFile> out;
+  plan.prior.for_each([&](const StateResource& resource) {
+    for (const StateInstance& instance : resource.instances)
+      if (resource.address.mode == ResourceMode::Data && instance.current)
+        if (std::optional<BuiltFile> file = built_file(*instance.current))
+          out[InstanceAddress{resource.address, instance.key}.to_string()] = std::move(*file);
+  });
+  return out;
 }
 
 }  // namespace
 
+std::map<std::string, std::string> used_built_files(const RunContext& context, const Plan& plan) {
+  std::map<std::string, std::string> out;
+  for (const auto& [address, file] : built_files_of(plan))
+    if (user_of(context, plan, file, true) != nullptr) out[address] = file.md5;
+  return out;
+}
+
 void check_built_files(const RunContext& context, const Plan& plan, Diagnostics& diags) {
-  for (const StateResource* resource : plan.prior.address_order())
-    for (const StateInstance& instance : resource->instances)
-      if (resource->address.mode == ResourceMode::Data && instance.current)
-        if (const std::optional<BuiltFile> file = built_file(*instance.current))
-          check_built_file(context, plan, {resource->address, instance.key}, *file, diags);
+  for (const auto& [address, file] : built_files_of(plan)) {
+    FileError ignored;
+    const std::optional<std::string> contents = read_file(context.environment.resolve(file.path), ignored);
+    if (contents && llvm::toHex(md5(*contents), true) == file.md5) continue;
+    if (const InstanceChange* user = user_of(context, plan, file, contents.has_value()))
+      diags.emit({}, diag::FileChangedAfterPlan, fmt::format("the file that `{}` built", address))
+          .note({}, fmt::format("it {}, and `{}` uses it", contents ? "has other contents" : "is missing",
+                                user->address.to_string()))
+          .help("copy the file at its `output_path` along with the plan, or run `pravoc plan` again");
+  }
 }
 
 }  // namespace pravo::runtime

@@ -8,6 +8,7 @@
 #include "runtime/show/diff.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/publication.h"
+#include "tools/driver/run/stored_drift.h"
 
 namespace pravo::driver {
 
@@ -19,6 +20,12 @@ struct Sides {
   Value before;  // objects of attributes, or null
   Value after;
 };
+
+// These tell an object from one that was created again under the same name.
+bool tells_objects_apart(std::string_view attribute) {
+  return attribute == "id" || attribute == "arn" || attribute == "accessor" || attribute.ends_with("_id") ||
+         attribute.ends_with("uid") || attribute.starts_with("creat");
+}
 
 // A change of an object, an output or an invocation, in one form.
 struct ComparedChange {
@@ -40,7 +47,7 @@ struct ComparedChange {
   // Whether the change discards what the provider has computed, such as a size, which may differ at each read.
   bool discards(std::string_view name) const {
     const SchemaAttribute* attribute = schema == nullptr ? nullptr : schema->attribute(name);
-    return name != "id" && attribute != nullptr && attribute->computed &&
+    return !tells_objects_apart(name) && attribute != nullptr && attribute->computed &&
            (real.after.is_null() || member_of(real.after, name).is_unknown());
   }
 };
@@ -100,7 +107,9 @@ class ApprovalJudge {
 
   // Empty if the change is within the approved one.
   std::string difference(const ComparedChange& now, const ApprovedChange& approved) const {
-    if (now.object != nullptr && !now.is_deposed() && attempt_.finished.contains(now.address))
+    // A new clone lacks the files that the earlier attempt has generated.
+    if (now.object != nullptr && !now.is_deposed() && attempt_.finished.contains(now.address) &&
+        !(now.action == Action::Create && is_local_file(*now.object)))
       return "changes it again, although this change set has already done so";
     const bool completes = completes_create(now, approved);
     const bool is_smaller =

@@ -1,6 +1,7 @@
 #include "tools/driver/approval/plan_basis.h"
 
 #include "ir/diagnostics/repository.h"
+#include "runtime/exec/apply/built_files.h"
 #include "runtime/plan/secret_flow.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
@@ -29,6 +30,15 @@ std::string input_checksum(const Value& value, const std::string& salt) {
   return runtime::sha256_hex(text).substr(0, kDigits);
 }
 
+// Their checksums, by their path or by the address of their data source.
+std::map<std::string, std::string> used_files(const Run& run, const runtime::Plan& plan, const std::string& salt) {
+  std::map<std::string, std::string> out = runtime::used_built_files(run.context(), plan);
+  for (const runtime::PlannedFile& file : plan.files)
+    if (file.kind == runtime::PlannedFile::Kind::Contents && !file.sensitive) out[file.path] = file.digest;
+  for (auto& [name, digest] : out) digest = input_checksum(Value::string(digest), salt);
+  return out;
+}
+
 }  // namespace
 
 PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt) {
@@ -36,6 +46,8 @@ PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt)
       plan.source_digest, run.state_digest(),   {plan.prior.lineage, plan.prior.serial, run.is_recovered()}, {}, {},
       plan.created,       plan.review.is_strict};
   for (const auto& [address, release] : plan.providers) out.providers[address] = release.version;
+  for (const auto& [name, checksum] : used_files(run, plan, salt))
+    out.files[runtime::sha256_hex(salt + name)] = checksum;
   const std::map<std::string, Value> inputs = given_inputs(run);
   if (inputs.empty()) return out;
   runtime::TextSet secrets = plan.secret_flow->secrets;
@@ -75,6 +87,15 @@ bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt) {
       refuse_input(name, "was set for the plan, and is not set now");
     else if (!checksum.empty() && checksum != input_checksum(inputs.at(name), salt))
       refuse_input(name, "has another value than in the plan");
+  return !run.diags.has_errors();
+}
+
+bool check_files(Run& run, const runtime::Plan& plan, const PlanBasis& basis, const std::string& salt) {
+  for (const auto& [name, checksum] : used_files(run, plan, salt))
+    if (const auto planned = basis.files.find(runtime::sha256_hex(salt + name));
+        planned != basis.files.end() && planned->second != checksum)
+      run.diags.emit({}, diag::ChangeSetOutdated,
+                     fmt::format("`{}` has other contents than in the plan", printable(name)));
   return !run.diags.has_errors();
 }
 

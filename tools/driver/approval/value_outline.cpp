@@ -23,6 +23,8 @@ using runtime::is_keyed;
 using runtime::is_zero_value;
 using runtime::same_but_for_unset;
 
+constexpr std::string_view kAbsentKey = "(absent)";
+
 bool allows_anything(const Value& outline) { return outline.kind() == ValueKind::Bool && outline.as_bool(); }
 
 // Two plans may number their withheld values differently.
@@ -53,14 +55,23 @@ struct PairOfParts {
   Value after;
 };
 
+// In a map, a key with an empty value differs from no key.
+Value compared_member(const Value& side, const Value& other, std::string_view key) {
+  const Value own = member_of(side, key);
+  const Value opposite = member_of(other, key);
+  const bool needs_sign =
+      own.is_null() && other.kind() == ValueKind::Map && opposite.is_scalar() && is_zero_value(opposite);
+  return needs_sign ? Value::string(kAbsentKey) : own;
+}
+
 // Empty if the two can be compared only as a whole.
 std::vector<PairOfParts> paired_parts(const std::string& path, const Value& before, const Value& after) {
   std::vector<PairOfParts> out;
   if (any(before.marks() | after.marks())) return out;
   if ((is_keyed(before) || before.is_null()) && (is_keyed(after) || after.is_null()))
     for (const std::string_view key : keys_of_both(before, after))
-      out.push_back(
-          {fmt::format("{}[{}]", path, runtime::json_text(key)), member_of(before, key), member_of(after, key)});
+      out.push_back({fmt::format("{}[{}]", path, runtime::json_text(key)), compared_member(before, after, key),
+                     compared_member(after, before, key)});
   if (runtime::is_sequence(before) && runtime::is_sequence(after) && before.length() == after.length())
     for (size_t i = 0; i < before.length(); ++i)
       out.push_back({fmt::format("{}[{}]", path, i), before.element(i), after.element(i)});
@@ -175,7 +186,8 @@ bool Outliner::is_within(const OutlinedDiff& diff, const std::string& path, cons
   if (!after.is_unknown() && (before.kind() == ValueKind::Set || after.kind() == ValueKind::Set))
     return is_subset(old_outline, without_elements_of(before, after)) &&
            is_subset(new_outline, without_elements_of(after, before));
-  return matches(new_outline, after) && (!compares_before || matches(old_outline, before));
+  return matches(new_outline, after) && (!compares_before || matches(old_outline, before) ||
+                                         (old_outline.is_null() && runtime::scalar_text(before) == kAbsentKey));
 }
 
 }  // namespace pravo::driver

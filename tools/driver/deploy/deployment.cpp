@@ -6,6 +6,7 @@
 #include <map>
 
 #include "ir/diagnostics/repository.h"
+#include "ir/program/cue_addresses.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/preview/root_queue.h"
 #include "tools/driver/run/plan_review.h"
@@ -76,7 +77,9 @@ class RootDeployer : public RunListener {
     if (!is_current)
       run.diags.emit({}, diag::ChangeSetOutdated,
                      "its state has changed since the plan, so this could undo a later deployment");
-    if (!is_approved(run, attempt) || !is_current) return DeployStatus::Refused;
+    if (const std::optional<DeployStatus> stopped = compare_with_approval(run, attempt))
+      return is_current ? *stopped : DeployStatus::Refused;
+    if (!is_current || !check_files(run, *plan_, approved_.basis, id)) return DeployStatus::Refused;
     refuse_second_creates(run.unconfirmed(), *plan_, run.diags);
     if (!run.satisfies_policies(*plan_) || !run.report()) return DeployStatus::Failed;
     run.observe(progress);
@@ -100,20 +103,30 @@ class RootDeployer : public RunListener {
     return result.ok;
   }
 
-  bool is_approved(Run& run, const EarlierAttempt& attempt) {
+  // Nothing if the plan may be applied.
+  std::optional<DeployStatus> compare_with_approval(Run& run, const EarlierAttempt& attempt) {
+    const std::vector<UnapprovedChange> found =
+        find_unapproved(*plan_, run.schemas(), approved_.approved, Outliner(request_.deployment), attempt);
+    if (found.empty()) return std::nullopt;
     std::set<std::string> subjects;
-    for (const auto& [subject, difference] :
-         find_unapproved(*plan_, run.schemas(), approved_.approved, Outliner(request_.deployment), attempt)) {
-      auto report = run.diags.emit({}, diag::ChangeNotApproved, printable(subject), difference);
-      if (approved_.review.count(runtime::RowKind::Defer) > 0)
-        report.note({}, "the change set has deferred blocks in this root, and those need a new approval");
-      subjects.insert(runtime::visible_line(subject));
-    }
-    if (subjects.empty()) return true;
+    for (const UnapprovedChange& change : found) subjects.insert(runtime::visible_line(change.subject));
     for (ReviewChange& row : review_plan(*plan_, run.schemas()).changes)
       if (row.kind != runtime::RowKind::Drift && subjects.contains(row.address))
         out_.unapproved.push_back(std::move(row));
-    return false;
+    if (out_.unapproved.size() == found.size() &&
+        std::ranges::all_of(out_.unapproved, std::bind_front(&RootDeployer::was_deferred, this)))
+      return DeployStatus::Incomplete;
+    for (const auto& [subject, difference] : found)
+      run.diags.emit({}, diag::ChangeNotApproved, printable(subject), difference);
+    return DeployStatus::Refused;
+  }
+
+  bool was_deferred(const ReviewChange& row) const {
+    return std::ranges::any_of(approved_.review.changes, [&](const ReviewChange& one) {
+      return one.kind == runtime::RowKind::Defer &&
+             (row.kind == runtime::RowKind::Output || one.address == row.block || one.address == row.address ||
+              (is_cue_pattern(one.address) && match_cue_pattern(one.address, row.address)));
+    });
   }
 
   // The preview has shown the warnings of the configuration.

@@ -59,8 +59,7 @@ class DriftJudge {
 
   // `object` is what the state had, or what the plan creates in its place.
   bool is_missed(const runtime::InstanceChange& change, const Value& object) const {
-    const Value* file =
-        llvm::StringRef(change.provider).contains("/hashicorp/local\"") ? object.find("filename") : nullptr;
+    const Value* file = is_local_file(change) ? object.find("filename") : nullptr;
     // The provider also reports a file with other contents as deleted.
     std::error_code ignored;
     return !is_excluded(change, "") &&

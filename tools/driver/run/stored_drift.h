@@ -17,6 +17,11 @@ struct DriftedObject {
   const Value& recorded() const { return drift == nullptr ? planned->before : drift->before; }
 };
 
+// Whether the object lies in the checkout, and so is missing from a new one.
+inline bool is_local_file(const runtime::InstanceChange& change) {
+  return change.provider.find("/hashicorp/local\"") != std::string::npos;
+}
+
 // Only those that stay configured.
 std::vector<DriftedObject> drifted_objects(const runtime::Plan& plan);
 // What the apply of this plan starts with. `directory` is that of the root.

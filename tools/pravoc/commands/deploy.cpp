@@ -70,8 +70,9 @@ std::optional<driver::Preview> preview_and_ask(const RunOptions& options, Sessio
     print_json(session, options.json, [&] { return preview_json(*out); });
     return std::nullopt;
   }
-  if (options.auto_approve || std::ranges::all_of(out->roots, [](const auto& root) { return root.approved.empty(); }))
-    return out;
+  if (options.auto_approve) return out;
+  // Nobody is asked then, so no state may be written.
+  if (std::ranges::all_of(out->roots, [](const auto& root) { return root.approved.empty(); })) return driver::Preview();
   if (!options.input) {
     report_error(session, diag::ApprovalRequired.kind,
                  "-input=false disables prompts; use -auto-approve or apply a change set");

@@ -26,7 +26,7 @@ std::string deployment_headline(const RootDeployment& root) {
     case RootDeployment::Status::AlreadyApplied:
       return "Already applied.";
     case RootDeployment::Status::Incomplete:
-      return fmt::format("Applied in part: {}. Its deferred blocks need a new approval.", counts);
+      return fmt::format("Incomplete: {}. Its deferred blocks need a new approval.", counts);
     case RootDeployment::Status::Refused:
       return "Refused before any change.";
     case RootDeployment::Status::Failed:
@@ -40,6 +40,7 @@ std::string deployment_headline(const RootDeployment& root) {
 }  // namespace
 
 std::string deployment_text(std::span<const RootDeployment> roots) {
+  if (roots.empty()) return "There is nothing to apply.\n";
   std::string out = "\n";
   bool needs_plan = false;
   for (const RootDeployment& root : roots) {
@@ -50,9 +51,9 @@ std::string deployment_text(std::span<const RootDeployment> roots) {
   }
   const auto done = static_cast<size_t>(std::ranges::count_if(roots, &RootDeployment::is_done));
   if (done == roots.size()) return out + fmt::format("\nDeployment complete. Roots: {}.\n", done);
-  return out + fmt::format(
-                   "\nDeployment stopped after {} of {} roots. {}\n", done, roots.size(),
-                   needs_plan ? "Plan again for the rest." : "Once the cause is removed, the same command continues.");
+  return out + fmt::format("\nDeployment stopped after {} of {} roots. {}\n", done, roots.size(),
+                           needs_plan ? "Plan again, or restore what differs."
+                                      : "Once the cause is removed, the same command continues.");
 }
 
 std::string deployment_json(std::span<const RootDeployment> roots) {

@@ -98,6 +98,10 @@ std::string preview_text(const driver::Preview& preview, bool in_full) {
       out += fmt::format("  unresolved: {}\n", runtime::visible_line(link));
     for (const driver::ReviewChange& change : root.review.changes) out += change_lines(change, in_full);
   }
+  if (!preview.id.empty() && std::ranges::any_of(preview.roots, [](const RootPreview& root) {
+        return root.review.count(runtime::RowKind::Defer) > 0;
+      }))
+    out += "\nThe apply may stop at a root with deferred blocks. Plan again after it, to approve those.\n";
   if (in_full) {
     const driver::Review all = joined_review(preview);
     for (const driver::ReviewWarning& warning : all.warnings)

@@ -63,7 +63,7 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
   const auto refuse = [](const std::string& why) { throw CLI::ValidationError(why); };
   if (options.roots.empty()) {
     if (!options.since.empty() || options.markdown) refuse("-since and -markdown need roots, such as `./...`");
-    if (!options.only.empty()) refuse("-only needs roots, such as `./...`");
+    if (!options.only.empty()) refuse("-only needs roots, such as `./...`; a change set cannot be narrowed");
     return;
   }
   if (options.roots.size() == 1 && !options.roots[0].ends_with("..."))

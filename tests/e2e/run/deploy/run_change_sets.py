@@ -9,10 +9,14 @@ from project_case import block
 from roots import Roots, data, output, reads, runs
 
 SECRET = "Zq7vK2xw9Rt4Lm8p"
-FROM_FILE = data("a", 'input = jsondecode(file("input.json"))')
+FROM_OUTSIDE = reads("outside") + data("a", "input = jsondecode(local.up)")
 
 
 class ChangeSets(Roots):
+    def set_input(self, text):
+        self.write("outside/terraform.tfstate", json.dumps(
+            {"version": 4, "serial": 1, "lineage": "a", "outputs": {"o": {"value": text, "type": "string"}}}))
+
     def chain(self, version=1):
         self.write({"net/main.tf": data("a", f"triggers_replace = {version}") + output("terraform_data.a.id"),
                     "app/main.tf": reads("net") + data("a", "input = [local.up, plantimestamp()]")})
@@ -33,6 +37,25 @@ class ChangeSets(Roots):
         self.says("apply -input=false ./...", "[approval-required]", code=1)
         self.assertFalse(list(self.path.glob("*/terraform.tfstate")))
         self.assertEqual(self.says("apply ./...", "Deployment complete", stdin="yes\n").count("Type `yes`"), 1)
+        state = self.read("net/terraform.tfstate")
+        self.says("apply net/...", "nothing to apply")
+        self.assertEqual(self.read("net/terraform.tfstate"), state)
+
+    def test_an_empty_value_in_a_map(self):
+        self.write("net/main.tf", reads("outside") + data("a", "input = tomap(jsondecode(local.up))"))
+        self.set_input('{"a": "1", "flag": ""}')
+        self.apply("./...")
+        self.set_input('{"a": "2", "flag": ""}')
+        self.approve()
+        self.set_input('{"a": "2"}')
+        self.assertEqual(self.deploy(code=1), {"net": "refused"})
+        self.apply("./...")
+
+    def test_a_file_behind_a_hidden_value(self):
+        self.write({"net/main.tf": data("a", 'input = sensitive(file("f"))'), "net/f": "reviewed"})
+        self.approve()
+        self.write("net/f", "edited")
+        self.says("apply changes", "`f` has other contents", code=1)
 
     def test_what_is_within_an_update(self):
         old, new = {"a": 1, "b": 1, "c": 1, "list": [1]}, {"a": 2, "b": 2, "c": 1, "list": [1, 2]}
@@ -40,30 +63,33 @@ class ChangeSets(Roots):
                               (new | {"b": 3}, "refused"), (new | {"c": 2}, "refused"), (new | {"d": 1}, "refused"),
                               (new | {"list": [2, 1]}, "refused"), (new | {"a": 0}, "refused"), (None, "refused")):
             with self.subTest(later):
-                self.write({"net/main.tf": FROM_FILE, "net/input.json": json.dumps(old)})
+                self.write({"net/main.tf": FROM_OUTSIDE})
+                self.set_input(json.dumps(old))
                 self.apply("./...")
-                self.write("net/input.json", json.dumps(new))
+                self.set_input(json.dumps(new))
                 self.approve()
-                self.write("net/input.json", json.dumps(later))
+                self.set_input(json.dumps(later))
                 self.assertEqual(self.deploy(code=int(status == "refused")), {"net": status})
 
     def test_elements_of_sets(self):
         for later, status in (("acd", "applied"), ("abc", "applied"), ("acde", "refused"), ("cd", "refused")):
-            self.write({"net/main.tf": data("a", 'input = toset(split("", file("x")))'), "net/x": "ab"})
+            self.write({"net/main.tf": reads("outside") + data("a", 'input = toset(split("", local.up))')})
+            self.set_input("ab")
             self.apply("./...")
-            self.write("net/x", "acd")
+            self.set_input("acd")
             self.approve()
-            self.write("net/x", later)
+            self.set_input(later)
             self.assertEqual(self.deploy(code=None), {"net": status}, later)
 
     def test_a_refused_root_holds_up_only_its_readers(self):
         self.chain()
-        self.write({"net/main.tf": FROM_FILE + output(1), "net/input.json": "1", "other/main.tf": data("a")})
+        self.write({"net/main.tf": FROM_OUTSIDE + output(1), "other/main.tf": data("a")})
+        self.set_input("1")
         self.approve()
-        self.write("net/input.json", "2")
+        self.set_input("2")
         self.says("apply changes", "differs from the approved one in `input`", "+ input = 2", "app: Waits for `net`",
                   "other: Applied", "[change-not-approved]", code=1)
-        self.assertEqual([path.parent.name for path in self.path.glob("*/terraform.tfstate")], ["other"])
+        self.assertEqual({path.parent.name for path in self.path.glob("*/terraform.tfstate")}, {"other", "outside"})
 
     def test_other_sources_and_inputs_stop_all_roots(self):
         self.chain()
@@ -81,7 +107,8 @@ class ChangeSets(Roots):
     def test_no_replacement_is_repeated(self):
         self.write({"net/main.tf": data("a", "triggers_replace = uuid()", runs("echo >>count")) + data(
             "b", "triggers_replace = terraform_data.a.id", "lifecycle { create_before_destroy = true }",
-            runs("test ! -e broken")) + output("terraform_data.b.id"), "app/main.tf": reads("net") + output("local.up")})
+            runs("test ! -e broken")) + output("terraform_data.b.id"),
+            "app/main.tf": reads("net") + output("local.up")})
         for count in (1, 2):
             self.approve()
             self.write("net/broken", "")
@@ -94,14 +121,15 @@ class ChangeSets(Roots):
 
     def test_an_old_change_set_undoes_nothing(self):
         for later in (["2", "1"], ["1"]):
-            self.write({"net/main.tf": FROM_FILE, "net/input.json": "1"})
+            self.write({"net/main.tf": FROM_OUTSIDE})
+            self.set_input("1")
             self.apply("./...")
-            self.write("net/input.json", "2")
+            self.set_input("2")
             self.approve()
             for value in later:
-                self.write("net/input.json", value)
+                self.set_input(value)
                 self.apply("./...")
-            self.write("net/input.json", "2")
+            self.set_input("2")
             self.says("apply changes", "could undo a later deployment", code=1)
         self.apply(cwd="net")
         self.assertEqual(self.deploy(), {"net": "unchanged"})
@@ -122,7 +150,7 @@ class ChangeSets(Roots):
         self.assertEqual(self.deploy("-detailed-exitcode", code=2), {"net": "incomplete", "app": "waiting"})
         self.says("apply changes", "need a new approval", code=1)
         self.approve()
-        self.assertEqual(self.deploy(code=1), {"net": "applied", "app": "refused"})
+        self.assertEqual(self.deploy("-detailed-exitcode", code=2), {"net": "applied", "app": "incomplete"})
         self.apply("./...")
         self.pravoc("plan", "-detailed-exitcode", "./...")
 

@@ -40,6 +40,16 @@ class WithVault(Roots):
         self.says("apply -strict -auto-approve ./...", "1 imported", "1 forgotten")
         self.assertIsNotNone(server.call("GET", "ledger/mark"))
 
+    def test_another_object_of_the_same_name_is_not_destroyed(self):
+        server = self.start(".")
+        self.write(MOUNT)
+        self.apply()
+        self.write("")
+        self.approve()
+        server.call("DELETE", "sys/mounts/ledger")
+        server.call("POST", "sys/mounts/ledger", {"type": "kv"})
+        self.says("apply changes", "differs from the approved one in `accessor`", code=1)
+
     def test_an_equal_name_on_another_server(self):
         self.start("dev")
         self.start("prod")
@@ -59,7 +69,8 @@ class WithVault(Roots):
 
     def test_a_mount_that_an_earlier_root_creates(self):
         def secret(path):
-            return reads("relay") + block('resource "vault_kv_secret" "a"', f'path = "{path}/a"', 'data_json = "{\\"a\\":1}"')
+            return reads("relay") + block('resource "vault_kv_secret" "a"', f'path = "{path}/a"',
+                                          'data_json = "{\\"a\\":1}"')
 
         self.start("store", "app")
         self.write({"store/main.tf": MOUNT + output("vault_mount.a.path"), "app/main.tf": secret("legder"),
@@ -103,6 +114,20 @@ class WithFiles(Roots):
         self.pravoc("plan", "-out=saved", "-var=memory=2")
         self.remove("a.zip")
         self.says("apply saved", "1 changed")
+
+    def test_a_change_set_with_generated_files(self):
+        self.write({"code/handler": "one", "main.tf": block(
+            'data "archive_file" "a"', 'type = "zip"', 'source_dir = "code"', 'output_path = "a.zip"') + block(
+            'resource "local_file" "a"', 'filename = "f"', "source = data.archive_file.a.output_path") + data(
+            "a", "depends_on = [local_file.a]", runs("test -e ready"))})
+        self.pravoc("init")
+        self.approve()
+        self.write("code/handler", "two")
+        self.says("apply changes", "`data.archive_file.a` has other contents", code=1)
+        self.write("code/handler", "one")
+        self.assertEqual(self.deploy(code=1), {".": "failed"})
+        (self.path / "f").rename(self.path / "ready")
+        self.assertEqual(self.deploy(), {".": "applied"})
 
     def test_a_deletion_that_a_failed_apply_has_stored(self):
         self.write(data("a", "triggers_replace = uuid()", runs("test ! -e broken")) +
