@@ -238,8 +238,7 @@ class Reader {
   void add_block(RawBlock block) {
     if (block.row->presence == Presence::Reserved)
       context_.diags.emit(block.type.range, diag::ReservedName, block.row->name, schema_.what);
-    if (block.row->presence == Presence::Newer || block.row->presence == Presence::NewerRead)
-      context_.diags.emit(block.header, diag::NewerBlock, block.row->name);
+    if (block.row->presence == Presence::Newer) context_.diags.emit(block.header, diag::NewerBlock, block.row->name);
     if (block.row->presence == Presence::Optional || block.row->presence == Presence::NewerRead)
       content_.blocks.push_back(std::move(block));
   }

@@ -1,9 +1,12 @@
 // `required_version` of the modules against the version of the language.
 #include "frontend/terraform/load/checks.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/version.h"
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -17,24 +20,28 @@ constexpr int kLastPatch = 30;
 
 using Requirement = std::pair<std::string, SourceRange>;
 
-// The first pravoc reported 1.11. What later releases add, OpenTofu's 1.11 and 1.12 too, either works or is an error.
-constexpr int kOldestSeries = 11;
-constexpr int kNewestSeries = 16;
-
-// Whether the language satisfies it. Reports a prerelease, which nothing can be said about.
-bool is_met(const Requirement& requirement, Diagnostics& diags) {
-  auto constraints = parse_version_constraints(requirement.first);
-  if (!constraints) return true;
-  if (std::ranges::any_of(*constraints, [](const VersionConstraint& c) { return !c.version.prerelease.empty(); })) {
-    diags.emit(requirement.second, diag::PrereleaseConstraint, requirement.first);
-    return true;
-  }
-  auto accepts = [&](std::string_view version) { return is_acceptable(*parse_version(version), *constraints); };
-  if (accepts(kLanguageVersion)) return true;
-  for (int series = kOldestSeries; series <= kNewestSeries; ++series)
-    for (int patch = 0; patch <= kLastPatch; ++patch)
-      if (accepts(fmt::format("1.{}.{}", series, patch))) return true;
+bool is_met(const std::vector<VersionConstraint>& constraints, const KnownSeries& known) {
+  for (uint64_t minor = known.newest; minor >= known.oldest; --minor)
+    for (uint64_t patch = 0; patch <= kLastPatch; ++patch)
+      if (is_acceptable({{1, minor, patch}, "", ""}, constraints)) return true;
   return false;
+}
+
+// A 1.x release after the known ones that meets the constraints; empty if there is none. Whatever they allow begins at
+// or right after a version that they name.
+std::string later_release(const std::vector<VersionConstraint>& constraints, const KnownSeries& known) {
+  std::set<std::vector<uint64_t>> candidates{{1, known.newest + 1, 0}};
+  for (const VersionConstraint& constraint : constraints) {
+    std::vector<uint64_t> named = constraint.version.segments;
+    named.resize(3);
+    if (named[0] != 1 || named[1] < known.newest) continue;
+    candidates.insert(named);
+    ++named[2];
+    candidates.insert(named);
+  }
+  for (const std::vector<uint64_t>& segments : candidates)
+    if (const Version release{segments, "", ""}; is_acceptable(release, constraints)) return release.to_string();
+  return {};
 }
 
 bool allows(const Requirement& requirement, std::string_view release) {
@@ -52,13 +59,68 @@ std::string pinned_release(const std::vector<const Requirement*>& pins) {
   return {};
 }
 
+// The constraints that only a later release meets. Together they are one warning.
+class LaterPins {
+ public:
+  explicit LaterPins(std::string_view accepted) : accepted_(accepted) {}
+
+  // False if neither a known nor a later release meets it.
+  bool admit(const Requirement& pin, const KnownSeries& known) {
+    const std::vector<VersionConstraint> constraints = *parse_version_constraints(pin.first);
+    if (is_met(constraints, known)) return true;
+    if (later_release(constraints, known).empty()) return false;
+    all_.insert(all_.end(), constraints.begin(), constraints.end());
+    if (first_ == nullptr && (accepted_.empty() || !allows(pin, accepted_))) {
+      first_ = &pin;
+      known_ = &known;
+    }
+    return true;
+  }
+
+  void report(Diagnostics& diags) const {
+    // The modules of tests are checked after the root.
+    if (first_ == nullptr || std::ranges::count(diags.all(), diag::LaterVersion.kind, &Diagnostic::kind) > 0) return;
+    const std::string release = later_release(all_, *known_);
+    auto built = diags.emit(first_->second, diag::LaterVersion, known_->product, first_->first, release);
+    if (release.empty()) built.help("no single release meets the constraints of all modules; make them agree");
+  }
+
+ private:
+  std::string_view accepted_;
+  std::vector<VersionConstraint> all_;
+  const Requirement* first_ = nullptr;
+  const KnownSeries* known_ = nullptr;
+};
+
+bool names_prerelease(const Requirement& pin) {
+  return std::ranges::any_of(*parse_version_constraints(pin.first),
+                             [](const VersionConstraint& c) { return !c.version.prerelease.empty(); });
+}
+
 }  // namespace
 
-void check_required_versions(const std::vector<const Module*>& modules, std::string_view accepted, Diagnostics& diags) {
+void check_required_versions(const std::vector<const Module*>& modules, const DialectChoice& dialect,
+                             const SourceManager& sources, Diagnostics& diags) {
+  const std::string_view accepted = dialect.accepted_version;
+  const auto is_for_other_product = [&](const Requirement* pin) {
+    return dialect.is_opentofu() && !is_tofu_name(sources.name(pin->second.file));
+  };
+  const bool skips_tf_pins =
+      !accepted.empty() && compare_versions(*parse_version(accepted), *parse_version(kOpenTofuWithoutTfPins)) >= 0;
+  LaterPins later(accepted);
   std::vector<const Requirement*> unmet;
-  for (const Module* module : modules)
-    for (const Requirement& requirement : module->required_versions)
-      if (!is_met(requirement, diags)) unmet.push_back(&requirement);
+  for (const Module* module : modules) {
+    for (const Requirement& pin : module->required_versions) {
+      if (skips_tf_pins && is_for_other_product(&pin)) continue;
+      if (names_prerelease(pin))
+        diags.emit(pin.second, diag::PrereleaseConstraint, pin.first);
+      else if (!later.admit(pin, kTerraformSeries))
+        unmet.push_back(&pin);
+    }
+    for (const Requirement& pin : module->opentofu_versions)
+      if (!later.admit(pin, kOpenTofuSeries)) diags.emit(pin.second, diag::IncompatibleLanguage, pin.first);
+  }
+  later.report(diags);
   const std::vector<const Requirement*> pins = unmet;
   if (!accepted.empty()) std::erase_if(unmet, [&](const Requirement* pin) { return allows(*pin, accepted); });
   if (unmet.empty()) return;
@@ -68,6 +130,11 @@ void check_required_versions(const std::vector<const Module*>& modules, std::str
     report.help(fmt::format(
         "to keep the pin and use pravoc, set `accept_version = \"{0}\"` in `pravoc.hcl`, or PRAVO_ACCEPT_VERSION={0}",
         release));
+  else if (std::ranges::all_of(unmet, is_for_other_product))
+    report.help(
+        fmt::format("to skip the pins in `.tf` files as OpenTofu {0} does, set `accept_version = \"{0}\"` in "
+                    "`pravoc.hcl`",
+                    kOpenTofuWithoutTfPins));
   for (size_t i = 1; i < unmet.size() && i <= kMostNotes; ++i)
     report.note(unmet[i]->second, fmt::format("`{}` is required here", unmet[i]->first));
   if (unmet.size() > kMostNotes + 1)

@@ -43,7 +43,8 @@ bool require_override_targets(const Configuration& tested, const TestFile& file,
                               const SourceManager& sources, const Names& names, Diagnostics& diags);
 
 // `required_version` of modules, in the order in which calls reach them. What is not met is one error, at the first.
-void check_required_versions(const std::vector<const Module*>& modules, std::string_view accepted, Diagnostics& diags);
+void check_required_versions(const std::vector<const Module*>& modules, const DialectChoice& dialect,
+                             const SourceManager& sources, Diagnostics& diags);
 
 void check_backend_type(const Configuration& configuration, Diagnostics& diags);
 

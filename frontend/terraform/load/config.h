@@ -50,6 +50,7 @@ struct Module {
   std::optional<Backend> backend;
   std::vector<ProviderMeta> provider_metas;
   std::vector<std::pair<std::string, SourceRange>> required_versions;
+  std::vector<std::pair<std::string, SourceRange>> opentofu_versions;  // of `compatible_with`
 
   // The address of the provider behind a local name: required_providers, else hashicorp/NAME
   // ("terraform" is terraform.io/builtin/terraform).

@@ -168,7 +168,7 @@ class Loader {
     std::vector<const Module*> read;
     for (const Module& module : configuration_.modules)
       if (main_ == nullptr || main_->known(module.canonical) == nullptr) read.push_back(&module);
-    check_required_versions(read, options_.dialect.accepted_version, diags_);
+    check_required_versions(read, options_.dialect, sources_, diags_);
     check_call_cycles(configuration_, diags_);
     check_module_tree_size(configuration_, diags_);
     check_places(configuration_, names_, diags_);

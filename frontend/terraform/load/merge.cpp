@@ -130,6 +130,7 @@ class Merge {
 
   void apply_terraform(Module& from) {
     if (!from.required_versions.empty()) module_.required_versions = std::move(from.required_versions);
+    if (!from.opentofu_versions.empty()) module_.opentofu_versions = std::move(from.opentofu_versions);
     if (from.backend) module_.backend = std::move(from.backend);
     for (const ProviderMeta& meta : from.provider_metas) warn_ignored(meta.header, "this `provider_meta` block");
     for (RequiredProvider& required : from.required_providers) {

@@ -12,12 +12,12 @@ class Versions(ProjectCase):
     def test_required_version(self):
         met = (">= 1.12", "~> 1.15", "1.15.5", "~> 1.11.0", "= 1.11.4", "= 1.11.5", ">= 1.16", "~> 1.15.9", "~> 1.12.0",
                "1.13.3", "~> 1.14.0")
-        for constraint in (*met, ">= 1.17", "< 1.11"):
+        for constraint in (*met, ">= 2.0", "> 1.18, < 1.17", "< 1.11"):
             self.write(f'terraform {{ required_version = "{constraint}" }}\n')
             for variables in ({}, OPENTOFU):
                 with self.subTest(constraint=constraint, dialect=variables):
                     if constraint in met:
-                        self.pravoc("validate", **variables)
+                        self.assertNotIn("warning", self.project.says("validate", **variables))
                     else:
                         self.refused("unsupported-version", "validate", **variables)
 
@@ -32,11 +32,42 @@ class Versions(ProjectCase):
         for command in ("init", "validate", "check", "plan -out=plan", "show -json plan", "apply plan", "test"):
             self.assertNotIn("unsupported-version", self.project.says(command))
 
-    def test_only_an_earlier_release_can_be_accepted(self):
-        for pin in (">= 1.17", "~> 1.3.0"):
+    def test_a_later_release_is_one_warning(self):
+        self.project.write("m/main.tf", 'terraform { required_version = ">= 1.17" }\n')
+        for pin, release in (("~> 1.17", "1.17.0"), ("1.17.2", "1.17.2"), ("> 1.99.70, != 1.99.71", "1.99.72")):
+            self.write(f'terraform {{ required_version = "{pin}" }}\nmodule "m" {{ source = "./m" }}\n')
+            for command in ("init", "validate", "check", "plan", "apply -auto-approve"):
+                said = self.project.says(command, f'accept_version = "{release}"', PRAVO_ACCEPT_VERSION="1.9.0")
+                self.assertEqual(said.count("[later-version]"), 1, said)
+                self.assertNotIn("later-version", self.project.says(command, PRAVO_ACCEPT_VERSION=release))
+        self.project.write("new.tf", "novelty {}\n")
+        self.refused("unknown-block", "plan")
+
+    def test_the_language_block(self):
+        text = 'language {\n  compatible_with { opentofu = "%s" }\n}\n'
+        self.write(text % ">= 1.12")
+        self.assertNotIn("warning", self.project.says("plan", **OPENTOFU))
+        self.project.says("plan", "[newer-block]", PRAVO_DIALECT="terraform")
+        self.write(text % ">= 1.13")
+        self.project.says("plan", "[later-version]", "OpenTofu `>= 1.13`")
+        self.assertNotIn("warning", self.project.says("plan", PRAVO_ACCEPT_VERSION="1.13.0"))
+        self.write(text % ">= 2")
+        self.refused("incompatible-language", "plan")
+
+    def test_recent_opentofu_skips_the_pins_of_terraform(self):
+        pin = 'terraform { required_version = "~> 1.3.0" }\n'
+        self.write(pin)
+        self.project.says("plan", 'accept_version = "1.12.0"', code=1, **OPENTOFU)
+        self.pravoc("plan", PRAVO_ACCEPT_VERSION="1.12.0", **OPENTOFU)
+        self.refused("unsupported-version", "plan", PRAVO_ACCEPT_VERSION="1.12.0")
+        self.project.write("main.tofu", pin)
+        self.refused("unsupported-version", "plan", PRAVO_ACCEPT_VERSION="1.12.0", **OPENTOFU)
+
+    def test_releases_that_cannot_be_accepted(self):
+        for pin in (">= 2.0", "~> 1.3.0"):
             self.write(f'terraform {{ required_version = "{pin}" }}\n')
             self.assertNotIn("accept_version", self.project.says("plan", code=1))
-        for text in ("1.17.0", "1.3.9", "~> 1.9.0", "true"):
+        for text in ("2.0.0", "1.3.9", "~> 1.9.0", "true"):
             self.project.says("plan", "invalid-accept-version", "PRAVO_ACCEPT_VERSION", code=1,
                               PRAVO_ACCEPT_VERSION=text)
             self.project.write("pravoc.hcl", f'accept_version = "{text}"\n')

@@ -111,8 +111,7 @@ std::string accepted_version(const std::string& directory, const Environment& en
   if (!setting) return {};
   const std::optional<Version> version = parse_version(setting->text);
   if (version && load::can_accept_release(*version)) return version->to_string();
-  diags.emit(setting->range, diag::InvalidAcceptVersion, quote_setting(*setting, kAcceptVersionVariable),
-             kTerraformVersion);
+  diags.emit(setting->range, diag::InvalidAcceptVersion, quote_setting(*setting, kAcceptVersionVariable));
   return {};
 }
 
