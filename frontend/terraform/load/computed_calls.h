@@ -1,5 +1,6 @@
 // Resolves the module calls whose target depends on the path of calls: those with a computed `source` or `version`
-// (docs/decisions/dialects.md), and those of remote modules, which `init` installs once for each path.
+// (docs/decisions/dialects.md), and those of remote modules, which `init` installs once for each path. Computed
+// entries of `required_providers` depend on the path too.
 #pragma once
 
 #include <cstdint>

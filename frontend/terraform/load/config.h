@@ -52,6 +52,8 @@ struct Module {
   std::vector<std::pair<std::string, SourceRange>> required_versions;
   std::vector<std::pair<std::string, SourceRange>> opentofu_versions;  // of `compatible_with`
 
+  // The sources and versions of its calls and providers that are computed while it is loaded.
+  std::vector<Expr> computed_selections() const;
   // The address of the provider behind a local name: required_providers, else hashicorp/NAME
   // ("terraform" is terraform.io/builtin/terraform).
   std::string provider_address(std::string_view local_name, const Names& names) const;

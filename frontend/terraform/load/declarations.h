@@ -148,6 +148,8 @@ struct RequiredProvider {
   std::vector<std::string> version_constraints;
   std::vector<ProviderRef> configuration_aliases;
   SourceRange range;
+  Expr computed_source{};  // the loader evaluates these two into `source` and `version_constraints`
+  Expr computed_version{};
 };
 
 struct Provisioner {

@@ -104,6 +104,9 @@ std::optional<bool> decode_bool(FileContext& context, const Content& content, st
 bool check_version_constraint(FileContext& context, std::string_view text, SourceRange range);
 // False after a diagnostic. `versioned`: the call has a version.
 bool check_module_source(std::string_view text, bool versioned, SourceRange range, Diagnostics& diags);
+// Both report a text that is malformed.
+std::string decode_provider_source(const std::string& text, Dialect dialect, SourceRange range, Diagnostics& diags);
+bool check_provider_version(std::string_view text, SourceRange range, Diagnostics& diags);
 void check_const_variable(const Names& names, const Variable& variable, Diagnostics& diags);
 
 // The conversion of a variable's default; also used again after an override changed one of the two.

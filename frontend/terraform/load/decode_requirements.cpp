@@ -5,6 +5,7 @@
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "frontend/terraform/load/static_scope.h"
 #include "ir/base/version.h"
 #include "ir/diagnostics/load.h"
 
@@ -20,6 +21,18 @@ std::optional<std::string> key_text(FileContext& context, NodeId key) {
   if (context.tree.json) return hcl::json_string_text(context.sources, context.tree, key);
   if (context.tree.kind(key) == NodeKind::Name) return std::string(context.text(key));
   return as_quoted_text(context.sources, context.expr(key));
+}
+
+// Versions of providers are written more strictly than those of modules and of the language.
+std::string_view broken_rule(std::string_view constraint) {
+  for (size_t v = constraint.find('v'); v != std::string_view::npos; v = constraint.find('v', v + 1))
+    if (v == 0 || std::string_view(" \t=<>,").find(constraint[v - 1]) != std::string_view::npos)
+      return "a provider version must not have a `v` prefix: write `1.2.3`";
+  const auto constraints = parse_version_constraints(constraint);
+  if (std::any_of(constraints->begin(), constraints->end(),
+                  [](const auto& c) { return c.version.segments.size() > 3; }))
+    return "a provider version can have at most three segments";
+  return {};
 }
 
 class RequirementReader {
@@ -57,23 +70,7 @@ class RequirementReader {
   }
 
   void add_version(const std::string& text, SourceRange range) {
-    if (!check_version_constraint(context_, text, range)) return;
-    if (std::string_view rule = broken_rule(text); !rule.empty())
-      context_.diags.emit(range, diag::InvalidVersionConstraint, load::quoted(text)).help(std::string(rule));
-    else
-      requirement_.version_constraints.push_back(text);
-  }
-
-  // Versions of providers are written more strictly than those of modules and of the language.
-  static std::string_view broken_rule(std::string_view constraint) {
-    for (size_t v = constraint.find('v'); v != std::string_view::npos; v = constraint.find('v', v + 1))
-      if (v == 0 || std::string_view(" \t=<>,").find(constraint[v - 1]) != std::string_view::npos)
-        return "a provider version must not have a `v` prefix: write `1.2.3`";
-    const auto constraints = parse_version_constraints(constraint);
-    if (std::any_of(constraints->begin(), constraints->end(),
-                    [](const auto& c) { return c.version.segments.size() > 3; }))
-      return "a provider version can have at most three segments";
-    return {};
+    if (check_provider_version(text, range, context_.diags)) requirement_.version_constraints.push_back(text);
   }
 
   void read_object() {
@@ -109,23 +106,22 @@ class RequirementReader {
     auto constant = evaluate_constant(context_.sources, value, quiet);
     if (constant && constant->kind() == ValueKind::String) return std::string(constant->as_string());
     context_.diags.emit(value.range(), diag::InvalidProviderRequirement,
-                        fmt::format("`{}` must be a constant string", argument));
+                        fmt::format("`{}` must be a string", argument));
     return std::nullopt;
   }
 
   void read_source(Expr value) {
-    auto text = plain_string(value, "source");
-    if (!text) return;
-    ProviderSource source = parse_provider_source(*text, context_.dialect);
-    if (!source.fault.empty()) {
-      auto built = context_.diags.emit(value.range(), diag::InvalidProviderSource, load::quoted(*text), source.fault);
-      if (!source.suggestion.empty()) built.help(fmt::format("did you mean `{}`?", source.suggestion));
-    }
-    requirement_.source = std::move(source.address);
+    if (is_computed(context_.sources, value))
+      requirement_.computed_source = value;
+    else if (auto text = plain_string(value, "source"))
+      requirement_.source = decode_provider_source(*text, context_.dialect, value.range(), context_.diags);
   }
 
   void read_version(Expr value) {
-    if (auto text = plain_string(value, "version")) add_version(*text, value.range());
+    if (is_computed(context_.sources, value))
+      requirement_.computed_version = value;
+    else if (auto text = plain_string(value, "version"))
+      add_version(*text, value.range());
   }
 
   void read_aliases(Expr value) {
@@ -161,6 +157,23 @@ class RequirementReader {
 };
 
 }  // namespace
+
+std::string decode_provider_source(const std::string& text, Dialect dialect, SourceRange range, Diagnostics& diags) {
+  ProviderSource source = parse_provider_source(text, dialect);
+  if (!source.fault.empty()) {
+    auto built = diags.emit(range, diag::InvalidProviderSource, load::quoted(text), source.fault);
+    if (!source.suggestion.empty()) built.help(fmt::format("did you mean `{}`?", source.suggestion));
+  }
+  return std::move(source.address);
+}
+
+bool check_provider_version(std::string_view text, SourceRange range, Diagnostics& diags) {
+  const bool parses = parse_version_constraints(text).has_value();
+  if (parses && broken_rule(text).empty()) return true;
+  auto built = diags.emit(range, diag::InvalidVersionConstraint, load::quoted(text));
+  if (parses) built.help(std::string(broken_rule(text)));
+  return false;
+}
 
 void decode_required_providers(FileContext& context, const RawBlock& block, Declarations& out) {
   // One block a module; each override file replaces entries, so there any number is fine.

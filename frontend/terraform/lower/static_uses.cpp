@@ -31,10 +31,7 @@ void add_static_uses(const load::Configuration& configuration, const SourceManag
     auto add = [&](const load::Reference& reference) {
       if (!reference.steps.empty()) used.insert(fmt::format("{}.{}", reference.root, reference.steps[0].text));
     };
-    for (const load::ModuleCall& call : module.calls) {
-      load::each_reference(sources, call.computed_source, add);
-      load::each_reference(sources, call.computed_version, add);
-    }
+    for (const load::Expr expr : module.computed_selections()) load::each_reference(sources, expr, add);
     if (module.backend)
       for (const load::Attribute& attribute : module.backend->config.attributes)
         load::each_reference(sources, attribute.value, add);

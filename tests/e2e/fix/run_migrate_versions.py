@@ -72,6 +72,7 @@ def releases(root):
         ("aws", "< 5.0.0", None, "the constraints end with major version 4"),
         ("aws", ">= 4.0", "4.67.0", "the lock file has major version 4"),
         ("aws", "~> 5.0, != 5.100.0", "5.1.0", "a version constraint in `versions.tf` cannot be raised"),
+        ("aws", "5.${abs(64)}.0", None, "a version constraint in `versions.tf` cannot be raised"),
         ("kubernetes", None, None, None),
         ("kubernetes", "~> 2.10", "2.37.1", "~> 2.10"),
         ("kubernetes", "~> 2.10", "2.25.2", ">= 2.36.0, < 2.38.0"),

@@ -75,7 +75,7 @@ void require_provider_versions(Compilation& c, const load::Module& module) {
     }
     // RequiredProvider::source also holds an address that is only implied.
     const bool has_source = c.sources.text(required->range).find("source") != std::string_view::npos;
-    const bool has_version = !required->version_constraints.empty();
+    const bool has_version = !required->version_constraints.empty() || required->computed_version;
     if (has_source && has_version) continue;
     const char* const missing = has_version ? "`source`" : "`version`";
     c.diags.emit(required->range, diag::IncompleteProviderRequirement, name,

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "frontend/terraform/load/config.h"
+#include "frontend/terraform/load/static_scope.h"
 #include "passes/analysis/slice.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/compile.h"
@@ -170,7 +171,7 @@ bool ReleasePlanner::rewrite(MigrationDraft& draft, const Requirement& requireme
   const auto pairs = file.pairs(item->value);
   for (const auto& [key, value] : pairs)
     if (file.spelling(key).text == "version") literal = value;
-  if (file.tree.kind(literal) == hcl::NodeKind::Template) {
+  if (file.tree.kind(literal) == hcl::NodeKind::Template && !load::is_computed(file.sources, {&file.tree, literal})) {
     draft.replace(file.tree.range(literal), quoted);
     return true;
   }

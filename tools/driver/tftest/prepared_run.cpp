@@ -102,14 +102,12 @@ class RunPreparation {
   // A `const` variable may reach a source through locals and calls.
   bool selects_modules(const load::Variable& variable) const {
     for (const load::Module& module : module_.blocks().modules)
-      for (const load::ModuleCall& call : module.calls)
-        for (const load::Expr expr : {call.computed_source, call.computed_version}) {
-          if (!expr) continue;
-          if (variable.is_const) return true;
-          TestReferences references;
-          if (&module == &module_.blocks().root()) references.add(sources_, expr);
-          if (references.variables.contains(std::string(suite_.text(variable.name)))) return true;
-        }
+      for (const load::Expr expr : module.computed_selections()) {
+        if (variable.is_const) return true;
+        TestReferences references;
+        if (&module == &module_.blocks().root()) references.add(sources_, expr);
+        if (references.variables.contains(std::string(suite_.text(variable.name)))) return true;
+      }
     return false;
   }
 
