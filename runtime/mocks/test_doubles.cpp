@@ -1,5 +1,8 @@
 #include "runtime/mocks/test_doubles.h"
 
+#include <fmt/format.h>
+#include <llvm/ADT/STLFunctionalExtras.h>
+
 #include "runtime/mocks/object_origin.h"
 #include "runtime/mocks/stand_in.h"
 
@@ -9,6 +12,30 @@ namespace {
 
 ObjectOrigin origin_of(const TestedObject& object) {
   return object.recorded == nullptr ? ObjectOrigin::Real : object_origin(object.recorded->private_data);
+}
+
+template <class Overrides>
+bool has_target_under(const Overrides& overrides, const std::string& prefix) {
+  const auto found = overrides.lower_bound(prefix);
+  return found != overrides.end() && found->first.starts_with(prefix);
+}
+
+// The targets that name the instance `key` of `name` in a module, in order of precedence. Each module has its key or
+// `[*]`; only the prefixes that `is_used` accepts are extended, as their number doubles with each.
+std::vector<std::string> override_targets(const ModulePath& module, const std::string& name, const InstanceKey& key,
+                                          llvm::function_ref<bool(const std::string&)> is_used) {
+  std::vector<std::string> prefixes{""};
+  for (const ModulePath::Step& step : module.steps())
+    for (const std::string& outer : std::exchange(prefixes, {}))
+      for (const std::string& written : {step.key.to_string(), std::string("[*]")})
+        if (std::string prefix = fmt::format("{}module.{}{}.", outer, step.name, written); is_used(prefix))
+          prefixes.push_back(std::move(prefix));
+  std::vector<std::string> out;
+  for (const std::string& prefix : prefixes) {
+    out.push_back(prefix + name + key.to_string());
+    out.push_back(prefix + name);
+  }
+  return out;
 }
 
 }  // namespace
@@ -54,8 +81,14 @@ provider::Provider* TestDoubles::validator(const passes::ProviderConfig& provide
 const MockValues* TestDoubles::find_override(const TestedObject& object) const {
   const MockedProvider* provider = mocked(object.provider);
   if (declared_.overrides.empty() && (provider == nullptr || provider->overrides.empty())) return nullptr;
-  std::vector<std::string> targets{object.address.to_string(), object.address.resource.to_string()};
-  if (declared_.covers_module_instances) targets.push_back(object.address.resource.static_text());
+  const auto is_used = [&](const std::string& prefix) {
+    return has_target_under(declared_.overrides, prefix) ||
+           (provider != nullptr && has_target_under(provider->overrides, prefix));
+  };
+  const ResourceAddress& resource = object.address.resource;
+  std::vector<std::string> targets =
+      override_targets(*resource.module, resource.local_text(), object.address.key, is_used);
+  if (declared_.covers_module_instances) targets.push_back(resource.static_text());
   for (const std::string& address : targets) {
     if (const auto found = declared_.overrides.find(address); found != declared_.overrides.end()) return &found->second;
     if (provider == nullptr) continue;
@@ -104,12 +137,13 @@ bool TestDoubles::must_keep(const TestedObject& object) const {
 
 const Value* TestDoubles::module_outputs(const ModulePath& module) const {
   if (declared_.modules.empty() || module.is_root()) return nullptr;
-  auto found = declared_.modules.find(module.text());
-  if (found == declared_.modules.end())
-    found = declared_.modules.find(module.parent().child(module.steps().back().name, InstanceKey::none()).text());
-  if (found == declared_.modules.end() && declared_.covers_module_instances)
-    found = declared_.modules.find(module.static_text());
-  return found == declared_.modules.end() ? nullptr : &found->second;
+  const auto is_used = [&](const std::string& prefix) { return has_target_under(declared_.modules, prefix); };
+  const ModulePath::Step& call = module.steps().back();
+  std::vector<std::string> targets = override_targets(module.parent(), "module." + call.name, call.key, is_used);
+  if (declared_.covers_module_instances) targets.push_back(module.static_text());
+  for (const std::string& address : targets)
+    if (const auto found = declared_.modules.find(address); found != declared_.modules.end()) return &found->second;
+  return nullptr;
 }
 
 }  // namespace pravo::runtime

@@ -193,6 +193,7 @@ class DeclaredIndex {
   // Without its key, the last step of an address means all instances. In OpenTofu any step does, if none has a key.
   template <class Block>
   static bool key_fits(const Block& block, const Target::Step& step, bool may_omit, std::string& advice) {
+    if (step.key == "*") return true;
     if (!step.key && (may_omit || (!block.count && !block.for_each))) return true;
     if (step.key && (step.key->starts_with('"') ? block.for_each : block.count)) return true;
     advice = block.for_each ? fmt::format("`{0}` has `for_each`, so name an instance: `{0}[\"KEY\"]`", step.name)
@@ -242,7 +243,7 @@ class OverrideCheck {
 
   void check(const std::vector<TestOverride>& overrides, const std::vector<const Configuration*>& in) {
     for (const TestOverride& entry : overrides) {
-      auto reference = as_reference(sources_, entry.target);
+      auto reference = as_pattern(sources_, entry.target);
       TargetFault fault;
       auto target = reference ? parse_target(*reference, &fault) : std::nullopt;
       if (!target) continue;

@@ -14,6 +14,7 @@ namespace {
 
 TestOverride::Kind kind_of(std::string_view block) {
   if (block == "override_data") return TestOverride::Kind::Data;
+  if (block == "override_ephemeral") return TestOverride::Kind::Ephemeral;
   if (block == "override_module") return TestOverride::Kind::Module;
   return TestOverride::Kind::Resource;
 }
@@ -24,6 +25,8 @@ bool suits(TestOverride::Kind kind, const Target& target) {
       return target.resource && target.mode == ResourceMode::Managed;
     case TestOverride::Kind::Data:
       return target.resource && target.mode == ResourceMode::Data;
+    case TestOverride::Kind::Ephemeral:
+      return target.resource && target.mode == ResourceMode::Ephemeral;
     case TestOverride::Kind::Module:
       return !target.resource;
   }
@@ -34,7 +37,7 @@ bool suits(TestOverride::Kind kind, const Target& target) {
 std::optional<Target> decode_target(FileContext& context, const Attribute& attribute, std::string_view block) {
   Expr view = static_view(context, attribute.value);
   if (!view || context.tree.kind(view.node) == hcl::NodeKind::Error) return std::nullopt;
-  auto reference = as_reference(context.sources, view);
+  auto reference = as_pattern(context.sources, view);
   if (!reference) {
     context.diags.emit(attribute.value.range(), diag::InvalidReference, "an address");
     return std::nullopt;
@@ -82,6 +85,8 @@ std::string_view block_of(TestOverride::Kind kind) {
       return "override_resource";
     case TestOverride::Kind::Data:
       return "override_data";
+    case TestOverride::Kind::Ephemeral:
+      return "override_ephemeral";
     case TestOverride::Kind::Module:
       return "override_module";
   }

@@ -116,6 +116,7 @@ constexpr BlockRow kTestFileBlocks[] = {
     {"mock_provider", kName, &kMockProvider},
     {"override_resource", {}, &kOverride},
     {"override_data", {}, &kOverride},
+    {"override_ephemeral", {}, &kOverride},
     {"override_module", {}, &kOverrideModule},
     {"test", {}, &kTestSettings},
     {"variable", kName, &kVariable},
@@ -130,6 +131,7 @@ constexpr BlockRow kTestRunBlocks[] = {
     {"assert", {}, &kCheckRule},
     {"override_resource", {}, &kOverride},
     {"override_data", {}, &kOverride},
+    {"override_ephemeral", {}, &kOverride},
     {"override_module", {}, &kOverrideModule},
 };
 constexpr ArgumentRow kTestPlanOptionsArguments[] = {{"mode"}, {"refresh"}, {"replace"}, {"target"}};
@@ -138,7 +140,7 @@ constexpr ArgumentRow kTestModuleArguments[] = {{"source"}, {"version"}};
 constexpr ArgumentRow kMockProviderArguments[] = {{"alias"}, {"source"}, {"override_during"}, {"for_each"}};
 constexpr BlockRow kMockDataBlocks[] = {
     {"mock_resource", kType, &kMock},      {"mock_data", kType, &kMock},      {"mock_ephemeral", kType, &kMock},
-    {"override_resource", {}, &kOverride}, {"override_data", {}, &kOverride},
+    {"override_resource", {}, &kOverride}, {"override_data", {}, &kOverride}, {"override_ephemeral", {}, &kOverride},
 };
 constexpr ArgumentRow kMockArguments[] = {{"defaults"}, {"override_during"}};
 constexpr ArgumentRow kOverrideArguments[] = {{"target"}, {"values"}, {"override_during"}};

@@ -112,6 +112,27 @@ std::optional<Reference> as_reference(const SourceManager& sources, Expr expr, b
   return reference;
 }
 
+std::optional<Reference> as_pattern(const SourceManager& sources, Expr expr) {
+  if (!expr) return std::nullopt;
+  const SyntaxTree& tree = *expr.tree;
+  llvm::SmallVector<NodeId, 8> nodes;  // from the last step to the root
+  for (llvm::SmallVector<NodeId, 8> todo{expr.node}; !todo.empty();) {
+    nodes.append(spine(tree, todo.pop_back_val()));
+    if (tree.kind(nodes.back()) != NodeKind::Splat) continue;
+    const NodeId splat = nodes.pop_back_val();
+    todo.append({tree.child(splat, 0), tree.child(splat, 1)});
+  }
+  if (!is_name_leaf(tree.kind(nodes.back()))) return std::nullopt;
+  Reference reference = root_reference(sources, tree, nodes.back());
+  for (size_t i = nodes.size() - 1; i-- > 0;) {
+    if (tree.kind(nodes[i]) == NodeKind::SplatItem)
+      reference.steps.push_back({ReferenceStep::Kind::Computed, {}, tree.range(nodes[i])});
+    else if (!is_step(tree.kind(nodes[i])) || !append_step(sources, tree, nodes[i], reference))
+      return std::nullopt;
+  }
+  return reference;
+}
+
 std::optional<std::string_view> as_keyword(const SourceManager& sources, Expr expr) {
   if (!expr || !is_name_leaf(expr.tree->kind(expr.node))) return std::nullopt;
   return sources.text(expr.range());

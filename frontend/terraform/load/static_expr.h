@@ -46,6 +46,9 @@ Expr static_view(FileContext& context, Expr expr);
 // Reports nothing. With `computed` a key may be any expression.
 std::optional<Reference> as_reference(const SourceManager& sources, Expr expr, bool computed = false);
 
+// A reference with constant keys, in which `[*]` is a computed step.
+std::optional<Reference> as_pattern(const SourceManager& sources, Expr expr);
+
 // The one identifier that the expression is.
 std::optional<std::string_view> as_keyword(const SourceManager& sources, Expr expr);
 

@@ -11,9 +11,9 @@
 
 namespace pravo::load {
 
-// `override_resource`, `override_data` and `override_module`: what stands in for a resource or a module.
+// An `override_...` block: what stands in for a resource or a module.
 struct TestOverride {
-  enum class Kind : uint8_t { Resource, Data, Module } kind = Kind::Resource;
+  enum class Kind : uint8_t { Resource, Data, Ephemeral, Module } kind = Kind::Resource;
   SourceRange header;
   Expr target;
   std::string address;       // the target, in its canonical form

@@ -292,11 +292,12 @@ Step<> Ephemerals::call_open(Instance& e, const Value& config) {
   note_used(sources);
   const Schema* type = schema(info(e));
   const InstanceAddress where = address(e);
-  // A mock is not among the configured providers, and has nothing to renew or close.
+  // A mock or override is not among the configured providers, and has nothing to renew or close.
   const passes::ProviderConfig& used = order_.configs[order_.config_of(e.use.node)];
-  const bool mocked = with_.context.doubles != nullptr && with_.context.doubles->mock(used) != nullptr;
-  if (mocked)
+  const provider::Provider* const configured = provider;
+  if (with_.context.doubles != nullptr)
     provider = &with_.context.doubles->provider_for({where, used}, *provider, with_private_marks(type->block, config));
+  const bool mocked = provider != configured;
   if (e.reopened == kNoEvent) lifetimes_.opening(e.id);
 
   const auto opening = std::make_shared<Opening>();

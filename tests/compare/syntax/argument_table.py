@@ -262,6 +262,10 @@ TESTS = [
          + PLAN, TOLD, CREATES),
     test('mock_provider safe { !mock_ephemeral safe_secret { defaults = {"value": "told"} } }' + RUN, "not test failed",
          "ephemeral safe_secret s {}\n" + LOCAL % 'command = "test ${ephemeral.safe_secret.s.value} = told"', ""),
+    *(test(place % '!override_ephemeral { target = ephemeral.safe_secret.s; values = {"value": "told"} }',
+           "not test failed",
+           "ephemeral safe_secret s {}\n" + LOCAL % 'command = "test ${ephemeral.safe_secret.s.value} = told"', "")
+      for place in ("%s" + RUN, "run r { %s }", "mock_provider safe { %s }" + RUN)),
     test('override_resource { !target = depot_item.i <- depot_item.j; values = {"contents": "told"} }' + RUN, TOLD,
          CREATES),
     test('override_resource { target = depot_item.i; !values = {"contents": "told"} }' + RUN, TOLD, CREATES),

@@ -61,13 +61,16 @@ class DoubleReader {
     for (const load::TestOverride& block : blocks) {
       runtime::MockValues read =
           values(block.values, block.header, block.during_plan ? block.during_plan : during_plan);
+      // A last `[*]` means the same as no key, so either spelling in a run replaces the other in its file.
+      std::string address = block.address;
+      if (address.ends_with("[*]")) address.resize(address.rfind('['));
       if (read.values.kind() != ValueKind::Object) {
         diags_.emit(block.values.range(), diag::UnsuitableValue, "an object");
         failed_ = true;
       } else if (block.kind == load::TestOverride::Kind::Module) {
-        all.modules[block.address] = std::move(read.values);
+        all.modules[address] = std::move(read.values);
       } else {
-        objects[block.address] = std::move(read);
+        objects[address] = std::move(read);
       }
     }
   }

@@ -29,7 +29,9 @@ void judge_for_tests(Diagnostics& diags) {
   Diagnostics judged;
   for (Diagnostic diagnostic : diags.all()) {
     const DiagnosticKind kind = diagnostic.kind;
-    if (kind == diag::EphemeralRootOutput.kind || kind == diag::ProviderNotConfigured.kind) continue;
+    if (kind == diag::EphemeralRootOutput.kind || kind == diag::DeprecatedRootOutput.kind ||
+        kind == diag::ProviderNotConfigured.kind)
+      continue;
     if (kind == diag::ModuleNotInstalled.kind || is_refused_by_plan(kind)) diagnostic.severity = Severity::Error;
     judged.add(std::move(diagnostic));
   }
