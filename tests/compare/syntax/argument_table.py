@@ -242,7 +242,7 @@ TESTS = [
     test('run r { !variables { v = "told" } }', TOLD),
     test("run r { !assert { %s } }" % FALSE, "test failed"),
     test('run r { module { !source = "./m" <- "./" } }', "terraform_data.c"),
-    test('run r { module { source = "./m"; !version = "1.0.0" } }', "init failed"),
+    test('run r { module { source = "./m"; !version = "1.0.0" } }', "(init|test) failed"),
     test("run r { command = plan; plan_options { !mode = refresh-only } }", "not 2 to add"),
     test(AGAIN % "plan_options { !refresh = false }", "not 1 to add",
          'resource depot_item i { name = "i"; provisioner local-exec { command = "rm depot/main/item/i" } }'),

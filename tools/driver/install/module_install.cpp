@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
 #include "ir/base/module_source.h"
@@ -39,6 +40,15 @@ bool drop_other_errors(Compilation& compilation, bool fetch) {
   }
   compilation.diags = std::move(kept);
   return dropped;
+}
+
+// Only `test` needs its files, which may be written for a later release.
+void tolerate_test_files(Compilation& compilation) {
+  compilation.diags.set_severity(Severity::Warning, [&](const Diagnostic& diagnostic) {
+    if (diagnostic.severity != Severity::Error || !diagnostic.range.valid()) return false;
+    const std::string_view file = compilation.sources.name(diagnostic.range.file);
+    return load::is_test_name(file) || file.ends_with(".tfmock.hcl") || file.ends_with(".tfmock.json");
+  });
 }
 
 // Walks all paths of calls: what has to be fetched, and what the manifest has to say of the directories in between.
@@ -162,9 +172,11 @@ class ModuleLoader {
     while (true) {
       auto compilation = compile(compile_options);
       other_faults = drop_other_errors(*compilation, options_.fetch);
+      tolerate_test_files(*compilation);
       if (!options_.fetch || compilation->diags.has_errors() || !compilation->is_terraform()) return compilation;
       CallWalk walk(*compilation, manifest_, fresh_, options_.upgrade);
       walk.walk();
+      tolerate_test_files(*compilation);
       if (compilation->diags.has_errors()) return compilation;
       if (!walk.missing().empty() && !lock_.valid()) {
         std::string fault;
