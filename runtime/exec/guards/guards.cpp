@@ -4,6 +4,7 @@
 #include "runtime/exec/guards/imported_objects.h"
 #include "runtime/exec/guards/lost_addresses.h"
 #include "runtime/exec/guards/protection.h"
+#include "runtime/exec/guards/recompressed_values.h"
 #include "runtime/exec/guards/stalls.h"
 #include "runtime/exec/guards/verdict_text.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
@@ -25,6 +26,7 @@ constexpr Guard kGuards[] = {
     {report_wanted_objects, true},
     {report_unused_allowances},
     {report_renamed_imports, true},
+    {report_recompressed_values},
     {report_forgotten},
     {report_action_cycles},
     {refuse_idle_round},
