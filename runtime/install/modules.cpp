@@ -35,7 +35,8 @@ struct Job {
   std::string version;
   std::vector<Version> candidates;  // where none of them will do
   std::string fault;
-  ModuleSource remote;    // where to fetch it from
+  ModuleSource remote;  // where to fetch it from
+  bool wants_credentials = false;
   std::string directory;  // of the module within the package
   std::vector<std::string> replaced_links;
 
@@ -69,7 +70,8 @@ class ModuleRegistry {
   }
 
   // Where a version is to be fetched from.
-  std::string location(const ModuleSource& module, const std::string& version, std::string& fault) {
+  std::string location(const ModuleSource& module, const std::string& version, bool& wants_credentials,
+                       std::string& fault) {
     const HttpAnswer answer = get(module, version + "/download", fault);
     if (!fault.empty()) return {};
     std::string location;
@@ -77,6 +79,7 @@ class ModuleRegistry {
     const auto json = nlohmann::json::parse(answer.body, nullptr, false);
     if (location.empty() && json.is_object() && json.contains("location") && json["location"].is_string())
       location = json["location"].get<std::string>();
+    wants_credentials = json.contains("use_registry_credentials") && json["use_registry_credentials"] == true;
     if (location.empty()) fault = fmt::format("the registry `{}` returned no download location", module.host);
     const bool relative = location.starts_with("/") || location.starts_with("./") || location.starts_with("../");
     return relative ? resolve_url(answer.url, location) : location;
@@ -157,11 +160,15 @@ class ModuleInstaller {
   void locate(const std::vector<Job*>& group) {
     const ModuleSource& source = group[0]->request->source;
     std::string fault;
+    bool wants_credentials = false;
     const ModuleSource remote =
-        source.is_registry() ? parse_remote_source(registry_.location(source, group[0]->version, fault)) : source;
+        source.is_registry()
+            ? parse_remote_source(registry_.location(source, group[0]->version, wants_credentials, fault))
+            : source;
     for (Job* job : group) {
       job->fault = fault;
       job->remote = remote;
+      job->wants_credentials = wants_credentials;
       job->directory = join(source.is_registry() ? remote.directory : "", job->request->source.directory);
     }
   }
@@ -182,6 +189,8 @@ class ModuleInstaller {
     if (options_.stop != nullptr && *options_.stop != 0) return fail_all("interrupted");
     if (!staging.fault().empty()) return fail_all(staging.fault());
     const ModuleFetch result = copy_or_fetch(group, staging.path("0"));
+    if (!result.fault.empty() && first.wants_credentials)
+      return fail_all(result.fault + "; the registry sets `use_registry_credentials`, which is not supported");
     if (!result.fault.empty()) return fail_all(result.fault);
     if (result.needs_terminal) {
       const std::lock_guard lock(mutex_);

@@ -81,6 +81,10 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
       return Failure{Failure::Kind::Permanent, fmt::format("`{}` is required", name), name};
   if (settings.text("container_name").find('/') != std::string::npos)
     return Failure{Failure::Kind::Permanent, "`container_name` cannot contain `/`", "container_name"};
+  // OpenTofu 1.12 reads these. A write without them would store the state under another key than the one asked for.
+  for (const char* variable : {"ARM_CUSTOMER_PROVIDED_KEY", "ARM_ENCRYPTION_SCOPE"})
+    if (!settings.environment().get(variable).empty())
+      return Failure{Failure::Kind::Permanent, fmt::format("{} is set, but is not supported", variable)};
   Outcome<std::shared_ptr<azure::StorageAccount>> account = azure::StorageAccount::configure(settings);
   if (account.failure) return *account.failure;
   return std::shared_ptr<Backend>(std::make_shared<ContainerBackend>(std::move(account.value), settings));

@@ -160,12 +160,19 @@ def location_pages(site):
     expect_equal("the tag is found", outputs(project), {"m": "lib 1.0.0 .terraform/modules/m/net"})
 
 
+def registry_credentials_for_a_package(site):
+    site.module("team/private/aws", {"1.0.0": ""})
+    site.json("/modules/team/private/aws/1.0.0/download", {"location": "/own.zip", "use_registry_credentials": True})
+    site.page("/own.zip", b"", 401)
+    site.project(call("m", f"{REGISTRY}/team/private/aws")).says("init", "`use_registry_credentials`", code=1)
+
+
 def test(root):
     site = ModuleSite(root)
     try:
         for part in (one_request_for_each_version, installation_of_each_path, own_earlier_version,
                      manifests_of_earlier_releases, manifest_during_a_download, retries, prompts, replaced_links,
-                     checksums, location_pages):
+                     checksums, location_pages, registry_credentials_for_a_package):
             part(site)
     finally:
         site.close()

@@ -106,6 +106,7 @@ class CallWalk {
 
   void report_unsupported(const Call& call) {
     auto report = c_.diags.emit(call.place, diag::CannotFetchModule, call.name, without_url_secrets(call.source));
+    if (call.source.starts_with("oci://")) report.help("run `tofu init` once; Terraform has no OCI modules either");
     if (call.source.starts_with("gs://")) report.help("write `gcs::https://www.googleapis.com/storage/v1/BUCKET/PATH`");
   }
 
