@@ -74,8 +74,14 @@ enum class IndexFit : uint8_t {
   Covered,       // the indexed one or an earlier one of its major version is chosen, so it has no other name
   Allowed,       // the constraints allow the indexed one, and later ones
   Unstated,      // there is no constraint and no lock file
-  Later,         // it may have any new name
+  LaterMinor,    // it may have any new name
+  LaterMajor,    // it may also have renamed or removed any
+  Superset,      // another provider with the same names and more, in any release
 };
+
+inline bool has_later_names(IndexFit fit) {
+  return fit == IndexFit::LaterMinor || fit == IndexFit::LaterMajor || fit == IndexFit::Superset;
+}
 
 // A schema source for a root whose providers may not be installed yet.
 class UninstalledSchemas : public SchemaSource {

@@ -20,8 +20,8 @@ IndexedArgument find_indexed_argument(const Program& program, const ResourceInfo
   if (!body) return IndexedArgument::Other;
   if (const std::optional<IndexedMember> member = body->find(path))
     return member->is_write_only() ? IndexedArgument::WriteOnly : IndexedArgument::Other;
-  return releases->index_fit(info.provider_address, *index) == IndexFit::Later ? IndexedArgument::Other
-                                                                               : IndexedArgument::Missing;
+  return has_later_names(releases->index_fit(info.provider_address, *index)) ? IndexedArgument::Other
+                                                                             : IndexedArgument::Missing;
 }
 
 }  // namespace pravo::passes

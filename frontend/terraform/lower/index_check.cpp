@@ -78,8 +78,10 @@ class IndexCheck {
   IndexFit fit(const Place& place) { return releases_.index_fit(place.address, place.index); }
 
   bool is_slip_of(const Place& place, std::string_view written, std::string_view name) {
-    return is_slip(written, name, false) ||
-           (is_slip(written, name, true) && fit(place) != IndexFit::EarlierMajor && fit(place) != IndexFit::Later);
+    // A major release may respell a name, as `behavior` to `behaviour`, but hardly by swapping two letters.
+    if (is_slip(written, name, false))
+      return fit(place) != IndexFit::LaterMajor || std::ranges::is_permutation(written, name);
+    return is_slip(written, name, true) && fit(place) != IndexFit::EarlierMajor && !has_later_names(fit(place));
   }
 
   // A later release may well have a new name.
@@ -88,7 +90,7 @@ class IndexCheck {
   }
 
   void report_misfit(const Place& place, SourceRange range, const std::string& text) {
-    if (fit(place) == IndexFit::Covered || fit(place) == IndexFit::Allowed)
+    if (fit(place) == IndexFit::Covered || fit(place) == IndexFit::Allowed || fit(place) == IndexFit::LaterMinor)
       shared_.diags.emit(range, diag::SchemaMismatch, indexed_release(place.address), text);
   }
 
@@ -163,12 +165,35 @@ class IndexCheck {
       for (const load::Block& content : block.body.blocks)
         if (dynamic && content.type.id == shared_.known.content) check_body(inner, content.body, known.inside(*member));
     }
-    if (body.is_omitted() || !place.has_required) return;
-    for (const IndexedMember& member : known.members())
-      if (member.has('r') && std::ranges::count(present, member.name) == 0)
-        report_misfit(place, body.range,
-                      fmt::format("requires the {} `{}` in {}", member.is_block() ? "block" : "argument", member.name,
-                                  shown(place)));
+    if (!body.is_omitted() && place.has_required) check_required(place, body.range, known, present);
+  }
+
+  // `present` has an empty name for each that the index lacks.
+  void check_required(const Place& place, SourceRange range, const IndexedBody& known,
+                      const std::vector<std::string_view>& present) {
+    std::vector<IndexedMember> missing = known.members();
+    std::erase_if(missing, [](const IndexedMember& member) { return !member.has('r'); });
+    const size_t given = std::erase_if(
+        missing, [&](const IndexedMember& member) { return std::ranges::count(present, member.name) > 0; });
+    if (missing.empty() || fit(place) == IndexFit::Unstated || fit(place) == IndexFit::Superset) return;
+    // In another release, the unknown name may take the place of the required one.
+    if (fit(place) != IndexFit::Covered && std::ranges::count(present, std::string_view()) > 0) return;
+    // A major release often makes an argument required, but hardly all of a type's.
+    if (fit(place) == IndexFit::EarlierMajor && (given > 0 || missing.size() == 1 || place.language == nullptr)) return;
+    for (const IndexedMember& member : missing)
+      shared_.diags.emit(range, diag::SchemaMismatch, indexed_release(place.address),
+                         fmt::format("requires the {} `{}` in {}", member.is_block() ? "block" : "argument",
+                                     member.name, shown(place)));
+  }
+
+  // The built-in tls has the write-only keys that were added after the indexed release.
+  bool is_builtin_argument(const Place& place, std::string_view name) {
+    const ProviderSchema* builtin =
+        place.language == &load::schema::kResource ? releases_.find(place.address) : nullptr;
+    const Schema* type = builtin == nullptr ? nullptr : builtin->resources.find(text(place.name));
+    return type != nullptr && std::ranges::any_of(type->block.attributes, [&](const SchemaAttribute& attribute) {
+             return attribute.name == name;
+           });
   }
 
   void check_values(const Place& place, InstId config, const IndexedBody& known) {
@@ -234,12 +259,13 @@ class IndexCheck {
   std::string_view report_unknown(const Place& place, const load::Body& body, const IndexedBody& known,
                                   const load::Name& written, bool is_block) {
     const std::string_view name = text(written.id);
+    if (fit(place) != IndexFit::Covered && is_builtin_argument(place, name)) return {};
     const std::string_view meant = meant_member(place, body, known, name, is_block);
     if (!meant.empty()) {
       suggest_name(shared_.diags.emit(written.range, diag::MisspeltArgument, indexed_release(place.address),
                                       is_block ? "block" : "argument", name, shown(place)),
                    shared_.sources, written.range, name, meant);
-    } else if (!is_block && name.ends_with("_wo") && fit(place) != IndexFit::Later) {
+    } else if (!is_block && name.ends_with("_wo") && !has_later_names(fit(place))) {
       shared_.diags.emit(written.range, diag::UnknownWriteOnly, indexed_release(place.address), name, shown(place));
     } else {
       report_absent(place, written.range,

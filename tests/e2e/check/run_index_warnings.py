@@ -102,6 +102,24 @@ def mismatches(parent):
         expect_equal(text, counts, [1] * proving + [0] * (4 - proving))
 
 
+def other_releases(parent):
+    def indexed(text):
+        return [row[0] for row in Repository(parent, text).findings() if row[0] in IDS | {"schema-mismatch"}]
+
+    function = 'resource "aws_lambda_function" "f"'
+    earlier, minor, major = (requires(pin) for pin in (f"{MAJOR - 1}.100.0", f"{MAJOR}.999.0", f"~> {MAJOR + 1}.0"))
+    for text, counts in [(block(function), [2, 2, 2]), (block(function, role='"r"'), [0, 1, 1]),
+                         (block(function, role='"r"', novelty="1"), [0, 0, 0]), (instance('arn = "a"'), [0, 1, 0]),
+                         (instance('instance_initiated_shutdown_behaviour = "stop"'), [1, 1, 0]),
+                         (instance('instance_tpye = "a"'), [1, 1, 1])]:
+        expect_equal(text, [len(indexed(pin + text)) for pin in (earlier, minor, major)], counts)
+    request = BOOT + block('resource "tls_cert_request" "r"', private_key_pem_wo="var.boot",
+                           private_key_pem_wo_version="1")
+    for pin in ("", requires(">= 4.3", "tls")):
+        expect_equal("a later tls has write-only keys", indexed(pin + request), [])
+    expect("4.3.0 has none", "unknown-write-only" in indexed(requires("4.3.0", "tls") + request), "")
+
+
 def write_only(parent):
     for text, wanted in [
         (block('resource "aws_ssm_parameter" "a"', value_wo="var.boot"), []),
@@ -160,7 +178,7 @@ def exit_codes_and_fixes(parent):
 
 
 def body(parent):
-    for test in names, releases, mismatches, write_only, outputs, exit_codes_and_fixes:
+    for test in names, releases, mismatches, other_releases, write_only, outputs, exit_codes_and_fixes:
         test(parent)
 
 

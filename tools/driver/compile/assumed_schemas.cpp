@@ -27,8 +27,12 @@ std::vector<VersionConstraint> constraints_on(const Compilation& compilation, co
   return constraints;
 }
 
+IndexFit fit_of_later(const Version& release, const Version& indexed) {
+  return release.segments.front() == indexed.segments.front() ? IndexFit::LaterMinor : IndexFit::LaterMajor;
+}
+
 IndexFit fit_of_release(const Version& release, const Version& indexed) {
-  if (compare_versions(release, indexed) > 0) return IndexFit::Later;
+  if (compare_versions(release, indexed) > 0) return fit_of_later(release, indexed);
   return release.segments.front() == indexed.segments.front() ? IndexFit::Covered : IndexFit::EarlierMajor;
 }
 
@@ -47,7 +51,7 @@ IndexFit fit_of_constraints(const std::vector<VersionConstraint>& constraints, c
     if (constraint.op == Op::Less)
       fit = IndexFit::EarlierMajor;
     else if (compare_versions(constraint.version, indexed) >= 0)
-      return IndexFit::Later;
+      fit = std::max(fit, fit_of_later(constraint.version, indexed));
     else if (fit == IndexFit::Covered)
       fit = fit_of_release(constraint.version, indexed);
   }
@@ -69,7 +73,7 @@ class AssumedSchemas : public UninstalledSchemas {
   }
 
   IndexFit index_fit(std::string_view address, const IndexedNames& index) override {
-    const auto [at, fresh] = fits_.try_emplace(std::string(address), IndexFit::Later);
+    const auto [at, fresh] = fits_.try_emplace(std::string(address), IndexFit::Superset);
     // google-beta has the names of google, and those of its later releases.
     if (!fresh || !address.ends_with(index.provider_name())) return at->second;
     const Version indexed = parse_version(index.version()).value_or(Version());

@@ -16,7 +16,7 @@ namespace pravo::driver {
 
 namespace {
 
-// The first argument in the configuration that only the built-in provider has; empty if there is none.
+// The first argument in the configuration that the release of the same version lacks; empty if there is none.
 std::string_view extra_argument_in_use(const builtin::OwnProvider& own, const Compilation& compilation) {
   if (own.extra_arguments.empty() || !compilation.is_terraform()) return {};
   const Names& names = compilation.names;
@@ -70,7 +70,10 @@ std::string reason_to_keep_builtin(const builtin::OwnProvider& own, const instal
   if (install::is_pinned(lock, requirement.address) || !version || !accepts(requirement, *version)) return {};
   const std::string_view argument = extra_argument_in_use(own, compilation);
   if (argument.empty()) return {};
-  return fmt::format("because the configuration uses `{}`, which only the built-in provider supports", argument);
+  return fmt::format(
+      "because the configuration uses `{}`, which older releases lack; to install a release that has it, require that "
+      "version",
+      argument);
 }
 
 }  // namespace pravo::driver
