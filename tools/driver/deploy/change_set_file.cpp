@@ -12,7 +12,9 @@ namespace pravo::driver {
 
 namespace {
 
-constexpr std::string_view kChangeSetMagic = R"({"pravo_change_set":)";
+constexpr std::string_view kChangeSetMagic = R"("pravo_change_set":)";
+// With room for an editor's byte order mark and indentation, so that such a file is reported as edited.
+constexpr size_t kChangeSetStart = 40;
 constexpr uint64_t kChangeSetVersion = 1;
 
 // --- The format. Each function names the members of one JSON object, for both the writer and the reader.
@@ -210,10 +212,12 @@ void read_stored(JsonReader& reader, T& out) {
 
 }  // namespace
 
-bool looks_like_change_set(std::string_view text) { return text.starts_with(kChangeSetMagic); }
+bool looks_like_change_set(std::string_view text) {
+  return text.substr(0, kChangeSetStart).find(kChangeSetMagic) != std::string_view::npos;
+}
 
 bool is_change_set_file(const std::string& path) {
-  std::string start(kChangeSetMagic.size(), ' ');
+  std::string start(kChangeSetStart, ' ');
   std::error_code ignored;
   return std::filesystem::is_regular_file(path, ignored) &&
          std::ifstream(path).read(start.data(), static_cast<std::streamsize>(start.size())) &&
@@ -222,7 +226,7 @@ bool is_change_set_file(const std::string& path) {
 
 std::string format_change_set(Preview change_set) {
   const std::string contents = stored_json(change_set);
-  return fmt::format(R"({}{},"sha256":"{}","contents":{}}})", kChangeSetMagic, kChangeSetVersion,
+  return fmt::format(R"({{{}{},"sha256":"{}","contents":{}}})", kChangeSetMagic, kChangeSetVersion,
                      runtime::sha256_hex(contents), contents) +
          '\n';
 }

@@ -65,7 +65,7 @@ std::optional<driver::Preview> read_change_set(const RunOptions& options, Sessio
 std::optional<driver::Preview> preview_and_ask(const RunOptions& options, Session& session) {
   std::optional<driver::Preview> out = make_preview(options, driver::PreviewUse::ChangeSet, session);
   if (!out) return out;
-  if (!options.json) session.out().write(preview_text(*out, !session.display.summary) + '\n');
+  if (!options.json) session.out().write(preview_text(*out, true) + '\n');
   if (!out->has_all_plans()) {
     print_json(session, options.json, [&] { return preview_json(*out); });
     return std::nullopt;

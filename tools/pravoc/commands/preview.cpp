@@ -24,7 +24,7 @@ namespace {
 bool free_change_set_path(const std::string& path) {
   runtime::discard_plan(path);
   std::error_code error;
-  if (driver::is_change_set_file(path)) std::filesystem::resize_file(path, 0, error);
+  if (driver::is_change_set_file(path)) std::filesystem::remove(std::filesystem::canonical(path, error), error);
   return !std::filesystem::is_regular_file(path, error) || std::filesystem::is_empty(path, error);
 }
 
