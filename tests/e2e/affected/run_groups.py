@@ -15,7 +15,8 @@ class Groups(EstateCase):
             "dns/main.tf": s3("dns"), "dev/net/main.tf": s3("net") + s3_reader("dns"), "dev/solo/main.tf": s3("solo"),
             "dev/app/main.tf": s3("app") + s3_reader("net"), "prod/db/main.tf": s3("db") + s3_reader("net"),
             "alerts/main.tf": s3("alerts") + s3_reader("solo"),
-            "pravoc.hcl": "".join(block(f'roots "{name}/*"', f'environments = ["{name}"]') for name in ("dev", "prod"))})
+            "pravoc.hcl": "".join(block(f'roots "{name}/*"', f'environments = ["{name}"]')
+                                  for name in ("dev", "prod"))})
         self.assertEqual(self.stages("-all", "-groups=dev,prod"),
                          [[["dns"]], [["dev/solo"], ["dev/net", "dev/app"]], [["alerts"], ["prod/db"]]])
         self.estate.says("affected -all -groups=prod,dev", "whose environment comes later", code=1)

@@ -1,5 +1,6 @@
 """What every backend promises in a repository of several roots. Each rests on the name that it gives a state."""
 import json
+import re
 import shutil
 
 from fixtures import BackendCase
@@ -7,6 +8,7 @@ from harness import Project, peers
 from project_case import block
 
 APPLY = "apply -strict -auto-approve"
+LOCK_ID = r"(?s)held by .*?,\s+id\s+(\S+)"
 BOTH = 'environments = ["dev", "prod"]'
 
 
@@ -124,11 +126,15 @@ class RepositoryContract(BackendCase):
         project.says("init ./...")
         for name in ("changes", "outdated"):
             project.says(f"plan -out=../{name} ./...")
-        project.says("apply -lock=false ../changes", code=-9)
-        shutil.rmtree(project.path)
+        project.says("apply ../changes", code=-9)
+        shutil.rmtree(project.path / "app/.terraform")
         shutil.rmtree(self.top / ".local", ignore_errors=True)
         project = self.repository(files | {"app/ready": ""})
         project.says("init ./...")
+        refusal = project.says("apply ../outdated", code=1)
+        if "force-unlock" in refusal:
+            self.assertIn("need `-chdir=app`", refusal)
+            project.says("-chdir=app force-unlock -force " + re.search(LOCK_ID, refusal)[1])
         project.says("apply ../outdated", "[change-set-outdated]", code=1)
         project.says("apply ../changes", "app: Applied")
         project.says("apply ../changes", "app: Already applied")

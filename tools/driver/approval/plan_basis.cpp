@@ -1,21 +1,34 @@
 #include "tools/driver/approval/plan_basis.h"
 
 #include "ir/diagnostics/repository.h"
-#include "runtime/exec/apply/built_files.h"
+#include "runtime/exec/providers/provider_variables.h"
 #include "runtime/plan/secret_flow.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/approval/unseen_reads.h"
 #include "tools/driver/run/plan_review.h"
 
 namespace pravo::driver {
 
 namespace {
 
+// Many other variables that recovery takes for a location, such as the URL of a token, differ between two jobs.
+bool selects_server(std::string_view variable) {
+  return std::ranges::any_of(std::array{"_ADDR", "_NAMESPACE", "_PROJECT", "_REGION", "_SUBSCRIPTION_ID", "HOST"},
+                             [&](const char* end) { return variable.ends_with(end); });
+}
+
 std::map<std::string, Value> given_inputs(const Run& run) {
   std::map<std::string, Value> out;
   for (const runtime::RootVariable& variable : run.context().variables)
     if (!any(variable.value.deep_marks() & MarkSet::Ephemeral))
       out[std::string(run.context().program.text(variable.name))] = variable.value;
+  const Environment& environment = run.context().environment;
+  for (const std::string& provider : runtime::provider_addresses(run.context().program))
+    for (const std::string_view entry : environment.entries())
+      if (const std::string_view name = variable_name(entry);
+          selects_server(name) && runtime::has_provider_prefix(name, provider))
+        out[fmt::format("${}", name)] = Value::string(environment.get(name));
   for (const llvm::StringRef tag : run.tags())
     if (run.compilation().is_specification())
       out["-t " + tag.split('=').first.str()] = Value::string(tag.split('=').second);
@@ -30,13 +43,13 @@ std::string input_checksum(const Value& value, const std::string& salt) {
   return runtime::sha256_hex(text).substr(0, kDigits);
 }
 
-// Their checksums, by their path or by the address of their data source.
-std::map<std::string, std::string> used_files(const Run& run, const runtime::Plan& plan, const std::string& salt) {
-  std::map<std::string, std::string> out = runtime::used_built_files(run.context(), plan);
-  for (const runtime::PlannedFile& file : plan.files)
-    if (file.kind == runtime::PlannedFile::Kind::Contents && !file.sensitive) out[file.path] = file.digest;
-  for (auto& [name, digest] : out) digest = input_checksum(Value::string(digest), salt);
-  return out;
+bool has_secret_part(const Value& value, const runtime::TextSet& secrets) {
+  bool found = any(value.deep_marks());
+  value.walk([&](std::span<const PathStep>, const Value& part) {
+    found = found || secrets.contains(runtime::scalar_text(part));
+    return true;
+  });
+  return found;
 }
 
 }  // namespace
@@ -46,21 +59,14 @@ PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt)
       plan.source_digest, run.state_digest(),   {plan.prior.lineage, plan.prior.serial, run.is_recovered()}, {}, {},
       plan.created,       plan.review.is_strict};
   for (const auto& [address, release] : plan.providers) out.providers[address] = release.version;
-  for (const auto& [name, checksum] : used_files(run, plan, salt))
-    out.files[runtime::sha256_hex(salt + name)] = checksum;
-  const std::map<std::string, Value> inputs = given_inputs(run);
-  if (inputs.empty()) return out;
   runtime::TextSet secrets = plan.secret_flow->secrets;
   for (const Value& secret : likely_secrets(run.compilation())) secrets.insert(runtime::scalar_text(secret));
   secrets.erase("");
-  for (const auto& [name, value] : inputs) {
-    bool is_secret = any(value.deep_marks());
-    value.walk([&](std::span<const PathStep>, const Value& part) {
-      is_secret = is_secret || secrets.contains(runtime::scalar_text(part));
-      return true;
-    });
-    out.inputs[name] = is_secret ? "" : input_checksum(value, salt);
-  }
+  for (const auto& [name, value] : given_inputs(run))
+    out.inputs[name] = has_secret_part(value, secrets) ? "" : input_checksum(value, salt);
+  for (const auto& [name, read] : reads_of_plan(run, plan))
+    if (read.is_unseen && !has_secret_part(read.value, secrets))
+      out.reads[runtime::sha256_hex(salt + name)] = input_checksum(read.value, salt);
   return out;
 }
 
@@ -76,7 +82,7 @@ bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt) {
   const auto refuse_input = [&](const std::string& name, std::string_view how) {
     refuse(fmt::format("the input `{}` {}", name, how))
         .help(
-            "a change set holds no inputs, so pass those of the plan again; declare an input ephemeral if it may "
+            "a change set holds no inputs, so pass those of the plan again; declare a variable ephemeral if it may "
             "differ");
   };
   const std::map<std::string, Value> inputs = given_inputs(run);
@@ -90,10 +96,10 @@ bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt) {
   return !run.diags.has_errors();
 }
 
-bool check_files(Run& run, const runtime::Plan& plan, const PlanBasis& basis, const std::string& salt) {
-  for (const auto& [name, checksum] : used_files(run, plan, salt))
-    if (const auto planned = basis.files.find(runtime::sha256_hex(salt + name));
-        planned != basis.files.end() && planned->second != checksum)
+bool check_reads(Run& run, const runtime::Plan& plan, const PlanBasis& basis, const std::string& salt) {
+  for (const auto& [name, read] : reads_of_plan(run, plan))
+    if (const auto planned = basis.reads.find(runtime::sha256_hex(salt + name));
+        planned != basis.reads.end() && planned->second != input_checksum(read.value, salt))
       run.diags.emit({}, diag::ChangeSetOutdated,
                      fmt::format("`{}` has other contents than in the plan", printable(name)));
   return !run.diags.has_errors();

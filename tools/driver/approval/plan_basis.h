@@ -22,15 +22,15 @@ struct PlanBasis {
   std::map<std::string, std::string> inputs;     // a checksum for each variable and tag; empty for a secret
   std::string timestamp;                         // of `plantimestamp()`
   bool is_strict = false;
-  std::map<std::string, std::string>
-      files{};  // a checksum for each that a change reads or uploads, by its name's digest
+  // A checksum for each unseen PlanRead, by the digest of its name.
+  std::map<std::string, std::string> reads{};
 };
 
 // Requires a plan whose secrets were traced.
 PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt);
 // False after an error. It does not read the state.
 bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt);
-// A hidden value, an unknown one or an archive shows nothing of the files that it is made from. False after an error.
-bool check_files(Run& run, const runtime::Plan& plan, const PlanBasis& basis, const std::string& salt);
+// For what only a new plan can tell. False after an error.
+bool check_reads(Run& run, const runtime::Plan& plan, const PlanBasis& basis, const std::string& salt);
 
 }  // namespace pravo::driver

@@ -92,7 +92,7 @@ void members_of(PlanBasis& one, auto member) {
   member("recovered", one.version.is_recovered);
   member("providers", one.providers);
   member("inputs", one.inputs);
-  member("files", one.files);
+  member("reads", one.reads);
   member("timestamp", one.timestamp);
   member("strict", one.is_strict);
 }

@@ -79,7 +79,8 @@ class RootDeployer : public RunListener {
                      "its state has changed since the plan, so this could undo a later deployment");
     if (const std::optional<DeployStatus> stopped = compare_with_approval(run, attempt))
       return is_current ? *stopped : DeployStatus::Refused;
-    if (!is_current || !check_files(run, *plan_, approved_.basis, id)) return DeployStatus::Refused;
+    refuse_new_findings(run);
+    if (!is_current || !check_reads(run, *plan_, approved_.basis, id)) return DeployStatus::Refused;
     refuse_second_creates(run.unconfirmed(), *plan_, run.diags);
     if (!run.satisfies_policies(*plan_) || !run.report()) return DeployStatus::Failed;
     run.observe(progress);
@@ -119,6 +120,19 @@ class RootDeployer : public RunListener {
     for (const auto& [subject, difference] : found)
       run.diags.emit({}, diag::ChangeNotApproved, printable(subject), difference);
     return DeployStatus::Refused;
+  }
+
+  // As when somebody has taken a name, and the approved create would overwrite that object.
+  void refuse_new_findings(Run& run) const {
+    for (const runtime::PreflightResult& now : plan_->preflight.checks) {
+      const auto had_passed = [&](const runtime::PreflightResult& then) {
+        return then.status == runtime::PreflightStatus::Passed && then.address == now.address && then.rule == now.rule;
+      };
+      if (now.status == runtime::PreflightStatus::Warned &&
+          std::ranges::any_of(approved_.review.preflight.checks, had_passed))
+        run.diags.emit({}, diag::ChangeNotApproved, printable(now.address),
+                       "has a pre-flight finding that nobody has reviewed");
+    }
   }
 
   bool was_deferred(const ReviewChange& row) const {

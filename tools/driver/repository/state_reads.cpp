@@ -22,11 +22,11 @@ StateAddress state_of_reader(const Shape& data, const std::string& directory) {
   return address_of_reader({*backend.exact(), data.at("config"), directory}, data.at("workspace"));
 }
 
+}  // namespace
+
 bool is_state_reader(std::string_view type) {
   return type == "terraform_remote_state" || type == "remote_outputs" || type == "tfe_outputs";
 }
-
-}  // namespace
 
 std::vector<StateRead> read_states(ProgramShapes& shapes) {
   std::vector<StateRead> out;

@@ -17,6 +17,7 @@ struct StateRead {
   InstId inst{};        // of the block; invalid if it is only suspected
 };
 
+bool is_state_reader(std::string_view type);
 // By `terraform_remote_state`, `tfe_outputs` and `#RemoteOutputs`, in all modules.
 std::vector<StateRead> read_states(ProgramShapes& shapes);
 

@@ -51,8 +51,13 @@ driver::PreviewHost preview_host(Session& session) {
                     const Diagnostics& diags) {
     std::vector<Diagnostic> told = join_instances(diags, session.display);
     std::erase_if(told, [](const Diagnostic& d) { return is_lint(d.kind); });
-    for (Diagnostic& d : told)
+    for (Diagnostic& d : told) {
       if (!d.range.valid() || !root.environment.empty()) d.notes.push_back({{}, "in the root `" + root.label() + '`'});
+      if (root.directory != "." && d.help.find("`pravoc ") != std::string::npos)
+        d.notes.push_back({{},
+                           fmt::format("commands for this root need `-chdir={}`{}", runtime::shell_word(root.directory),
+                                       root.environment.empty() ? "" : " and its `-environment`")});
+    }
     const RenderContext context{compilation.sources, root.directory == "." ? "" : root.directory + '/', session.err()};
     session.err().write(render_list(context, session.display, std::move(told)));
   };

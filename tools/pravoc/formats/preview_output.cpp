@@ -72,10 +72,13 @@ std::string preview_change_json(const driver::ReviewChange& change) {
 std::string preview_root_json(const RootPreview& root) {
   const auto texts = [](const std::vector<std::string>& list) { return runtime::json_list(list, runtime::json_text); };
   return fmt::format(
-      R"({{"directory":{},{}"status":"{}","reads":{},"unresolved":{},"errors":{},"changes":{}}})",
+      R"({{"directory":{},{}"status":"{}","reads":{},"unresolved":{},"errors":{},"warnings":{},"changes":{}}})",
       runtime::json_text(root.directory),
       root.environment.empty() ? "" : fmt::format(R"("environment":{},)", runtime::json_text(root.environment)),
       status_text(root.status), texts(root.reads), texts(root.unresolved), texts(root.errors),
+      runtime::json_list(
+          root.review.warnings,
+          [](const driver::ReviewWarning& one) { return runtime::json_text(one.sentence + ' ' + one.detail); }),
       runtime::json_list(root.review.changes, preview_change_json));
 }
 
@@ -89,24 +92,24 @@ std::string change_lines(const driver::ReviewChange& change, bool with_diff) {
   return out;
 }
 
-std::string preview_text(const driver::Preview& preview, bool in_full) {
+std::string preview_text(const driver::Preview& preview, bool with_diffs) {
   std::string out;
   for (const RootPreview& root : preview.roots) {
     out += fmt::format("{}: {}\n", root_label(root), root_headline(root));
     for (const std::string& error : root.errors) out += fmt::format("  error: {}\n", error);
     for (const std::string& link : root.unresolved)
       out += fmt::format("  unresolved: {}\n", runtime::visible_line(link));
-    for (const driver::ReviewChange& change : root.review.changes) out += change_lines(change, in_full);
+    for (const driver::ReviewChange& change : root.review.changes) out += change_lines(change, with_diffs);
   }
   if (!preview.id.empty() && std::ranges::any_of(preview.roots, [](const RootPreview& root) {
         return root.review.count(runtime::RowKind::Defer) > 0;
       }))
     out += "\nThe apply may stop at a root with deferred blocks. Plan again after it, to approve those.\n";
-  if (in_full) {
+  if (!preview.id.empty()) {
     const driver::Review all = joined_review(preview);
     for (const driver::ReviewWarning& warning : all.warnings)
       out += fmt::format("\n{} {}\n", warning.sentence, warning.detail);
-    if (const std::string note = all.withheld_note(); !note.empty()) out += fmt::format("\n{}\n", note);
+    if (const std::string note = all.withheld_note(); with_diffs && !note.empty()) out += fmt::format("\n{}\n", note);
   }
   return out + (out.empty() ? "" : "\n") + preview_summary(preview) + '\n';
 }

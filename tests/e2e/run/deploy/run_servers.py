@@ -50,6 +50,16 @@ class WithVault(Roots):
         server.call("POST", "sys/mounts/ledger", {"type": "kv"})
         self.says("apply changes", "differs from the approved one in `accessor`", code=1)
 
+    def test_a_name_or_a_server_changes_after_the_approval(self):
+        server = self.start("app")
+        self.write("app/main.tf", POLICY)
+        self.approve()
+        self.says("apply changes", "`$VAULT_NAMESPACE` was not set for the plan", code=1, VAULT_NAMESPACE="other")
+        server.call("PUT", "sys/policies/acl/reader", {"policy": "# theirs"})
+        self.says("apply changes", "a pre-flight finding that nobody has reviewed", code=1)
+        server.call("DELETE", "sys/policies/acl/reader")
+        self.deploy(VAULT_TOKEN="of another job")
+
     def test_an_equal_name_on_another_server(self):
         self.start("dev")
         self.start("prod")
@@ -64,6 +74,9 @@ class WithVault(Roots):
         self.apply("./...")
         self.write({"old/main.tf": output(1), "new/more.tf": MOUNT})
         self.says("plan -strict ./...", "[move-missing]", "`allow_destroy`", code=1)
+        self.approve()
+        for form in ("-json", "-summary"):
+            self.says(f"show {form} changes", "[move-missing]")
         self.write("old/pravoc.hcl", block("plan", 'allow_destroy = ["vault_mount.a"]'))
         self.says("apply -auto-approve -strict ./...", "new: Applied: 1 added")
 
@@ -127,6 +140,18 @@ class WithFiles(Roots):
         self.write("code/handler", "one")
         self.assertEqual(self.deploy(code=1), {".": "failed"})
         (self.path / "f").rename(self.path / "ready")
+        self.assertEqual(self.deploy(), {".": "applied"})
+
+    def test_a_data_source_behind_an_unknown_value(self):
+        self.write({"used": "1", "unused": "1", "main.tf": "".join(
+            block(f'data "local_file" "{name}"', f'filename = "{name}"') for name in ("used", "unused")) + data("a") +
+            data("b", 'input = "${terraform_data.a.id} ${data.local_file.used.content} ${local.name}"') +
+            block("locals", "name = data.local_file.unused.filename")})
+        self.pravoc("init")
+        self.approve()
+        self.write({"used": "2", "unused": "2"})
+        self.says("apply changes", "`data.local_file.used.content` has other contents", code=1)
+        self.write("used", "1")
         self.assertEqual(self.deploy(), {".": "applied"})
 
     def test_a_deletion_that_a_failed_apply_has_stored(self):
