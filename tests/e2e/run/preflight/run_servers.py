@@ -24,6 +24,8 @@ class Vault(ServerCatalogue):
     not_created_twice = (
         "vault_approle_auth_backend_role",  # its row warns: it fails only because the provider sends `local_secret_ids`
         "vault_identity_entity")  # it crashes the provider, which would fail the other creates too
+    # While Vault sets up an audit device, it carries out other requests but answers 500. The provider repeats them.
+    created_last = "vault_audit"
 
     def setUp(self):
         super().setUp()

@@ -48,6 +48,7 @@ class ServerCatalogue(ServerCase):
     parents = {}  # what the objects are in, as TYPE: {NAME: arguments}
     objects = {}
     not_created_twice = ()
+    created_last = None  # a type whose create disturbs concurrent requests
 
     def name_of(self, kind, stem):
         return f"n{list(self.objects).index(kind)}{stem}"
@@ -58,7 +59,10 @@ class ServerCatalogue(ServerCase):
 
     def create(self, kinds):
         """Creates the objects with the names that are then taken."""
-        self.configure(self.resources(kinds, "taken"))
+        resources = self.resources(kinds, "taken")
+        if last := resources.get(self.created_last):
+            last["it"]["depends_on"] = [f"{kind}.it" for kind in kinds if kind != self.created_last]
+        self.configure(resources)
         self.assertEqual(self.apply().findings, [])
 
     def check_catalogue(self):
