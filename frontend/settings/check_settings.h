@@ -18,7 +18,6 @@ struct EnvironmentSetting {
   std::vector<std::pair<std::string, SourceRange>> var_files;  // relative to the settings file
   std::string workspace;                                       // may be empty
   SourceRange header;
-  std::vector<std::string> variables{};  // of a `roots` block, as those of -var
 };
 
 struct CheckSettings {

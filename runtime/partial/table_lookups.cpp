@@ -47,21 +47,6 @@ std::vector<bool> evaluated_instructions(Interpreter& interpreter) {
   return parts_of(body, std::move(expressions));
 }
 
-// By InstId: whether `try`, `can`, `&&` or `||` may hide its failure.
-std::vector<bool> guarded_instructions(const Program& program, const ModuleBody& body) {
-  std::vector<InstId> todo;
-  for (const InstId id : top_insts(body)) {
-    const Inst& inst = body.inst(id);
-    const std::string_view function = inst.kind == OpKind::Call ? program.text(NameId(inst.payload)) : "";
-    const auto is = [&](BinaryOp op) {
-      return inst.kind == OpKind::Binary && inst.payload == static_cast<uint32_t>(op);
-    };
-    if (function.ends_with("try") || function.ends_with("can") || is(BinaryOp::And) || is(BinaryOp::Or))
-      todo.push_back(id);
-  }
-  return parts_of(body, std::move(todo));
-}
-
 std::vector<Value> attributes_of_entries(const std::vector<Value>& entries, std::string_view name) {
   std::vector<Value> found;
   for (const Value& entry : entries)
@@ -88,6 +73,20 @@ std::vector<Value> table_entries(Interpreter& interpreter, InstId id, unsigned d
 }
 
 }  // namespace
+
+std::vector<bool> guarded_instructions(const Program& program, const ModuleBody& body) {
+  std::vector<InstId> todo;
+  for (const InstId id : top_insts(body)) {
+    const Inst& inst = body.inst(id);
+    const std::string_view function = inst.kind == OpKind::Call ? program.text(NameId(inst.payload)) : "";
+    const auto is = [&](BinaryOp op) {
+      return inst.kind == OpKind::Binary && inst.payload == static_cast<uint32_t>(op);
+    };
+    if (function.ends_with("try") || function.ends_with("can") || is(BinaryOp::And) || is(BinaryOp::Or))
+      todo.push_back(id);
+  }
+  return parts_of(body, std::move(todo));
+}
 
 std::vector<Diagnostic> failing_table_lookups(Interpreter& interpreter) {
   const Program& program = interpreter.program();

@@ -7,6 +7,9 @@
 
 namespace pravo::runtime {
 
+// By InstId: whether `try`, `can`, `&&` or `||` may hide its failure.
+std::vector<bool> guarded_instructions(const Program& program, const ModuleBody& body);
+
 // `local.settings[terraform.workspace].szie` in the root module: an attribute that no entry of a known table has.
 std::vector<Diagnostic> failing_table_lookups(Interpreter& interpreter);
 

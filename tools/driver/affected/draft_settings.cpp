@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 #include <re2/re2.h>
 
+#include "ir/diagnostics/load.h"
 #include "ir/functions/glob.h"
 #include "ir/value/quoted.h"
 #include "runtime/support/visible.h"
@@ -38,6 +39,7 @@ DraftTexts draft_blocks(const repository::Discovery& found) {
     Arguments arguments;
     if (one.sets_backend()) arguments.emplace_back("backend_files", draft_list(one.backend_files, one.name));
     if (!one.var_files.empty()) arguments.emplace_back("var_files", draft_list(one.var_files, one.name));
+    if (!one.workspace.empty()) arguments.emplace_back("workspace", "environment");
     layouts[arguments].push_back(one);
   }
   DraftTexts out;
@@ -50,7 +52,7 @@ DraftTexts draft_blocks(const repository::Discovery& found) {
     size_t width = 0;
     for (const auto& [name, value] : arguments) width = std::max(width, name.size());
     for (const auto& [name, value] : arguments) body += fmt::format("  {:<{}} = {}\n", name, width, value);
-    if (!group.front().name.empty() && !group.front().sets_backend())
+    if (!group.front().name.empty() && !group.front().sets_backend() && group.front().workspace.empty())
       body += "  # What selects the state? Add `workspace = environment`, or `backend = { ... }`.\n";
   }
   return out;
@@ -86,6 +88,23 @@ std::string draft_pattern(const DraftTexts& roots, const DraftTexts& others) {
   return fmt::format("{}{{{}}}", start, fmt::join(rests, ","));
 }
 
+DraftTexts discovery_remarks(const repository::Discovery& found) {
+  DraftTexts out;
+  const auto add = [&](const std::string& text, const auto& names) {
+    if (!names.empty()) out.push_back(text + draft_list({names.begin(), names.end()}));
+  };
+  add("no environment has ", found.unassigned);
+  add("a run must first decrypt or fill in ", found.unreadable);
+  add("no environment has the possible workspaces ", found.doubtful_workspaces);
+  if (found.has_unnamed_workspaces) out.emplace_back("its tables have fallbacks; add the workspaces that use them");
+  std::map<std::set<std::string>, DraftTexts> lacking;
+  for (const auto& [environment, variables] : found.unset) lacking[variables].push_back(environment);
+  for (const auto& [variables, names] : lacking)
+    add(fmt::format("no file{} sets the required variables ", names.front().empty() ? "" : " of " + draft_list(names)),
+        variables);
+  return out;
+}
+
 }  // namespace
 
 std::string draft_settings(const AffectedRoots& listing) {
@@ -93,7 +112,8 @@ std::string draft_settings(const AffectedRoots& listing) {
   for (const AffectedRoot& root : listing.roots)
     if (root.kind != "terragrunt") all.insert(root.directory);
   std::map<DraftTexts, DraftTexts> layouts;
-  std::string out = "# Guessed from the names of files. Compare it with the options that your pipeline passes.\n";
+  std::string out =
+      "# Guessed from the names of files and keys. Compare it with the options that your pipeline passes.\n";
   const auto remark = [&](const std::string& directory, const std::string& text) {
     out += runtime::visible_line(fmt::format("# {}: {}", directory, text)) + '\n';
   };
@@ -102,10 +122,16 @@ std::string draft_settings(const AffectedRoots& listing) {
     driver::CompileOptions options;
     options.directory = directory;
     options.sources = driver::CompileOptions::Sources::Optional;
+    options.run_passes = false;
+    options.read_variables = false;
     const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
     if (!c->configuration->readable() || !c->is_terraform()) continue;
+    // A version pin says nothing about the environments.
+    c->diags.set_severity(Severity::Warning,
+                          [](const Diagnostic& d) { return d.kind == diag::UnsupportedVersion.kind; });
+    driver::compile_loaded(*c, options);
     const repository::Discovery found = repository::discover_environments(*c);
-    if (!found.unassigned.empty()) remark(directory, "no environment has " + draft_list(found.unassigned));
+    for (const std::string& text : discovery_remarks(found)) remark(directory, text);
     const load::Module& root = c->terraform().root();
     const auto reads_workspace = [&](FileId file) {
       return c->sources.text(file).find("terraform.workspace") != std::string_view::npos;
@@ -114,7 +140,8 @@ std::string draft_settings(const AffectedRoots& listing) {
       layouts[draft_blocks(found)].push_back(directory);
     else if (root.backend && root.backend->config.attributes.empty() && root.backend->type != "local")
       remark(directory, "no file has the settings of its backend");
-    if (std::ranges::any_of(root.files, reads_workspace))
+    if (std::ranges::any_of(root.files, reads_workspace) &&
+        std::ranges::all_of(found.environments, &std::string::empty, &driver::RootEnvironment::workspace))
       remark(directory, "it uses workspaces; declare each `workspace`");
   }
   if (layouts.empty()) out += "# No undeclared root has files of an environment.\n";

@@ -11,6 +11,7 @@
 #include "tools/driver/check/tag_variants.h"
 #include "tools/driver/check/terragrunt_files.h"
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/compile/root_description.h"
 
 namespace pravo::provider {
 class Registry;
@@ -44,8 +45,9 @@ struct CheckedRoot {
   bool library = false;                      // checked as a module, not as a root
   std::vector<std::string> suppressed;       // see apply_suppressions()
   TerragruntFiles terragrunt;
-  TagVariants variants;             // of a specification
-  std::set<std::string> unchecked;  // what its programs lack, so that nothing is proved
+  TagVariants variants;                  // of a specification
+  std::set<std::string> unchecked;       // what its programs lack, so that nothing is proved
+  std::vector<RootEnvironment> guesses;  // the guessed environments that it was evaluated with
 
   // The root's compilations, one for each combination of tags.
   std::vector<Compilation*> compilations() const;

@@ -140,7 +140,10 @@ class CheckRun {
     const std::unique_ptr<CheckedRoot> root = load_root(options);
     if (links_states()) candidate.links = summarise_loaded_root(*root);
     check_loaded_root(*root, options);
-    for (const Compilation* variant : root->compilations()) summarise(*variant, candidate);
+    for (const Compilation* variant : root->compilations()) {
+      if (links_states()) add_state_reads(*variant, root->guesses, candidate.links);
+      summarise(*variant, candidate);
+    }
     candidate.unknown_providers = providers_without_schema(*root);
     candidate.summary.library = root->library;
     candidate.findings = findings_of(*root->compilation);
@@ -149,7 +152,6 @@ class CheckRun {
   }
 
   void summarise(const Compilation& compilation, RootCandidate& candidate) const {
-    if (links_states()) add_state_reads(compilation, candidate.links);
     if (request_.roots.from_pattern)
       for (const std::string& directory : used_directories(compilation))
         if (const auto used = by_real_path_.find(directory); used != by_real_path_.end())

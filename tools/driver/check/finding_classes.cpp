@@ -54,7 +54,7 @@ bool is_bulk_warning(DiagnosticKind kind) {
 Importance importance(const Finding& finding) {
   if (finding.severity == Severity::Error) return Importance::Error;
   if (predicts_failure(finding.kind)) return Importance::Failure;
-  if (llvm::is_contained(kMistakes, finding.kind)) return Importance::Mistake;
+  if (llvm::is_contained(kMistakes, finding.kind) && finding.severity != Severity::Note) return Importance::Mistake;
   if (is_bulk_warning(finding.kind)) return Importance::Bulk;
   if (finding.kind == diag::SecretStaysInState.kind && finding.severity == Severity::Note)
     return Importance::SecretWithoutRemedy;

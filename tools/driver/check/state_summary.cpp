@@ -75,18 +75,20 @@ StateSummary summarise_loaded_root(CheckedRoot& root) {
   return out;
 }
 
-void add_state_reads(const Compilation& compilation, StateSummary& summary) {
+void add_state_reads(const Compilation& compilation, const std::vector<RootEnvironment>& guesses,
+                     StateSummary& summary) {
   if (summary.real.empty() || !compilation.program || !repository::reads_states(*compilation.program)) return;
-  if (summary.environments.empty() || compilation.is_specification()) {
+  const std::vector<RootEnvironment>& environments = summary.environments.empty() ? guesses : summary.environments;
+  if (environments.empty() || compilation.is_specification()) {
     repository::ProgramShapes shapes(*compilation.program, summary.real, {});
     return add_reads_of_shapes(compilation, shapes, summary);
   }
-  for (const RootEnvironment& environment : summary.environments) {
+  for (const RootEnvironment& environment : environments) {
     Diagnostics reported_before;
     repository::ProgramShapes shapes(
         *compilation.program, summary.real,
         compilation.configuration->read_inputs(environment.variable_arguments(summary.real), nullptr, reported_before));
-    shapes.fix_environment(environment.fixed_workspace());
+    shapes.fix_environment(environment.is_guessed ? environment.workspace : environment.fixed_workspace());
     add_reads_of_shapes(compilation, shapes, summary);
   }
 }

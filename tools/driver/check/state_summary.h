@@ -60,7 +60,8 @@ struct StateSummary {
 
 // Without the reads. It needs the syntax, which a check releases.
 StateSummary summarise_loaded_root(CheckedRoot& root);
-void add_state_reads(const Compilation& compilation, StateSummary& summary);
+void add_state_reads(const Compilation& compilation, const std::vector<RootEnvironment>& guesses,
+                     StateSummary& summary);
 
 // The directories of the Terragrunt units that were found. None if no file names outputs and `has_readers` is false,
 // since then nothing can be linked.

@@ -140,6 +140,9 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
   const bool evaluates = root.providers != nullptr ? !has_reference_cycle(compilation.diags)
                                                    : compilation.is_terraform() && !compilation.diags.has_errors();
   const std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
+  for (const ValueSet& set : sets)
+    if (set.is_guessed() && set.is_known && set.environment->unit.empty() && set.environment->open_variables.empty())
+      root.guesses.push_back(*set.environment);
   if (evaluates) {
     auto [findings, obstacles] = ValueCheck(root, compilation, root.providers.get(), nullptr).run(sets, rules);
     // Marks can change what fails, so guessed ones only decide what the messages show.

@@ -10,13 +10,16 @@
 #include "frontend/settings/check_settings.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/repository.h"
+#include "ir/program/target.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/check/guessed_values.h"
-#include "tools/driver/check/partial_checkout.h"
+#include "tools/driver/check/environment_inputs.h"
 #include "tools/driver/compile/root_description.h"
+#include "tools/driver/repository/discovery.h"
 #include "tools/driver/state/environment_guard.h"
 
 namespace pravo::driver {
@@ -24,7 +27,31 @@ namespace pravo::driver {
 namespace {
 
 using settings::EnvironmentSetting;
-using EnvironmentInputs = std::pair<const EnvironmentSetting*, frontend::Inputs>;
+
+// Each costs one evaluation of the root.
+constexpr size_t kMaxGuesses = 32;
+
+Diagnostics::Builder note_not_evaluated(Compilation& c, const std::string& what) {
+  const load::Module& root = c.terraform().root();
+  return c.diags.emit(root.variables.empty() ? SourceRange{root.files.front(), 0, 0} : root.variables.front().header,
+                      diag::ValuesNotEvaluated, what);
+}
+
+// Reports the variable files in a root that look like those of a further environment.
+void note_undeclared_files(Compilation& c, const RootDescription& declared) {
+  const load::Module& root = c.terraform().root();
+  std::set<std::string> files;
+  for (const RootEnvironment& found : repository::discover_files(c).environments)
+    for (const std::string& path : found.var_files)
+      if (!path.starts_with("..")) files.insert(path);
+  for (const auto* list : {&declared.environments, &declared.samples})
+    for (const RootEnvironment& one : *list)
+      for (const std::string& path : one.var_files)
+        files.erase(relative_path(root.canonical, load::join_path(root.canonical, path)));
+  if (!files.empty() && !root.variables.empty())
+    note_not_evaluated(c, choices({}, {files.begin(), files.end()}))
+        .help("no environment of `pravoc.hcl` has these files");
+}
 
 std::vector<EnvironmentSetting> listed_environments(Compilation& c) {
   Diagnostics reported_later;  // by LintSettings
@@ -51,16 +78,6 @@ RootDescription checked_description(Compilation& c, const RootOptions& options) 
     if (!c.diags.has_errors()) check_declaration(c, root, states, one);
   if (!root.environments.empty() && c.is_terraform()) note_undeclared_files(c, root);
   return root;
-}
-
-// Those of `roots` blocks come first.
-void add_declared_environments(const RootDescription& root, std::vector<EnvironmentSetting>& all) {
-  std::vector<EnvironmentSetting> declared;
-  for (const RootEnvironment& one : root.environments) {
-    declared.push_back({one.name, {}, one.fixed_workspace(), one.header, one.variables});
-    for (const std::string& path : one.var_files) declared.back().var_files.emplace_back(path, one.header);
-  }
-  all.insert(all.begin(), declared.begin(), declared.end());
 }
 
 // A secret comes from the environment, and does not suggest that another file follows.
@@ -106,34 +123,98 @@ std::string describe_inputs(const Compilation& c) {
   return fmt::format("{}", fmt::join(origins, " and "));
 }
 
-std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const RootOptions& options,
-                                                        const EnvironmentSetting& environment) {
-  Diagnostics found;
-  std::vector<frontend::VarArgument> arguments;
-  for (const auto& [path, range] : environment.var_files) {
-    const std::string argument = load::join_path(options.directory, path);
-    load::FileText file = load::read_file(c.environment.resolve(argument));
-    if (file.error.empty())
-      *arguments.emplace_back(frontend::VarArgument{true, argument}).piped = std::move(file.text);
-    else
-      found.emit(range, diag::FileUnreadable, range == environment.header ? argument : path, file.error);
+ValueSet unread_set(const RootEnvironment& environment) {
+  return {.description = describe_environment(environment), .is_known = false, .environment = environment};
+}
+
+ValueSet read_set(Compilation& c, const RootOptions& options, const RootEnvironment& environment,
+                  std::span<const SourceRange> ranges = {}) {
+  ValueSet set = unread_set(environment);
+  std::optional<frontend::Inputs> inputs = read_environment_inputs(c, options, environment, ranges);
+  if (!inputs) return set;
+  set.values = values_or_unknowns(c, *inputs, environment.is_guessed && lacks_plain_value(c, *inputs));
+  set.workspace = environment.is_guessed ? environment.workspace : environment.fixed_workspace();
+  set.complete = !environment.is_guessed;
+  set.is_chosen = set.is_known = true;
+  set.inputs = std::move(*inputs);
+  return set;
+}
+
+ValueSet read_listed_set(Compilation& c, const RootOptions& options, const EnvironmentSetting& listed) {
+  RootEnvironment environment{
+      .name = listed.name, .workspace = listed.workspace, .header = listed.header, .initial_workspace = ""};
+  std::vector<SourceRange> ranges;
+  for (const auto& [path, range] : listed.var_files) {
+    environment.var_files.push_back(path);
+    ranges.push_back(range);
   }
-  for (const std::string& assignment : environment.variables) arguments.push_back({false, assignment});
-  std::ranges::remove_copy_if(options.variables, std::back_inserter(arguments), &frontend::VarArgument::is_file);
-  frontend::Inputs inputs = c.configuration->read_inputs(arguments, nullptr, found);
-  const bool usable = !found.has_errors();
-  relax_encrypted_files(found);
-  for (Diagnostic d : found.all()) {
-    if (d.kind == diag::UndeclaredVarOption.kind &&
-        std::ranges::count(environment.variables, d.subject, variable_name) > 0) {
-      d.range = environment.header;
-      d.message = fmt::format("this block sets variable `{}`, which the root `{}` does not declare", d.subject,
-                              load::join_path(".", options.directory));
-      if (d.help.empty()) d.help = "declare the variable, or give this root a block without it";
-    }
-    c.diags.add(std::move(d));
+  return read_set(c, options, environment, ranges);
+}
+
+void add_discovered_sets(Compilation& c, const RootOptions& options, std::vector<ValueSet>& sets) {
+  constexpr const char* kDeclare = "declare its environments in `pravoc.hcl`; `pravoc discover` prints a draft";
+  repository::Discovery found = repository::discover_environments(c);
+  const bool has_variables = !c.terraform().root().variables.empty();
+  const auto is_unreadable = [&](const std::string& path) { return found.unreadable.contains(path); };
+  for (const RootEnvironment& one : found.environments) {
+    if (one.workspace.empty() && (one.var_files.empty() || !has_variables)) continue;
+    const bool is_surplus = sets.size() >= kMaxGuesses;
+    if (is_surplus && one.workspace.empty()) found.unassigned.push_back(one.var_files.back());
+    if (is_surplus && !one.workspace.empty()) found.doubtful_workspaces.insert(one.workspace);
+    sets.push_back(is_surplus || std::ranges::any_of(one.var_files, is_unreadable) ? unread_set(one)
+                                                                                   : read_set(c, options, one));
   }
-  return usable ? std::optional(std::move(inputs)) : std::nullopt;
+  // A hover must not suggest that its list is complete.
+  if (found.has_unnamed_workspaces || !found.doubtful_workspaces.empty())
+    sets.push_back(unread_set({.name = "other workspaces", .is_guessed = true}));
+  if (!found.unassigned.empty() && has_variables) note_not_evaluated(c, choices({}, found.unassigned)).help(kDeclare);
+  if (!found.unreadable.empty() && has_variables)
+    note_not_evaluated(c, choices({}, {found.unreadable.begin(), found.unreadable.end()}))
+        .help("the text is encrypted or has placeholders; pass the finished file with `-var-file`");
+  if (const std::set<std::string>& names = found.doubtful_workspaces; !names.empty())
+    note_not_evaluated(c, "the possible workspace " + choices({}, {names.begin(), names.end()})).help(kDeclare);
+}
+
+void add_unit_sets(Compilation& c, const RootOptions& options, std::vector<ValueSet>& sets) {
+  std::vector<std::string> partial;
+  const auto is_known = [](const auto& input) { return input.second.value.is_known(); };
+  for (const RootEnvironment& unit : repository::discover_units(c)) {
+    const bool is_surplus = std::ranges::count_if(sets, &ValueSet::is_known) >= std::ptrdiff_t{kMaxGuesses};
+    ValueSet& set = sets.emplace_back(is_surplus ? unread_set(unit) : read_set(c, options, unit));
+    if (!set.is_known || !std::ranges::all_of(set.inputs, is_known)) partial.push_back(unit.name);
+    set.is_known = std::ranges::any_of(set.inputs, is_known);
+  }
+  if (!partial.empty())
+    note_not_evaluated(c, "all inputs of " + choices({}, partial))
+        .help(fmt::format("only the constants in the own `inputs` of at most {} units are known", kMaxGuesses));
+}
+
+// Nobody runs a root without its environments if they supply a required value, or all replace an empty default.
+bool needs_environment(const Compilation& c, const std::vector<ValueSet>& sets) {
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  return !sets.empty() && std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
+    const auto supplies = [&](const ValueSet& set) {
+      return set.is_known ? set.inputs.contains(variable.name) : !set.environment->var_files.empty();
+    };
+    if (c.inputs.contains(variable.name) || any(root.inst(variable.inst).marks)) return false;
+    const Value* fallback = declared_default(root, variable);
+    return fallback == nullptr ? std::ranges::any_of(sets, supplies)
+                               : is_empty_default(*fallback) && std::ranges::all_of(sets, supplies);
+  });
+}
+
+// The values of a run that selects no environment.
+ValueSet plain_set(const Compilation& c, bool has_file, bool library) {
+  const std::string workspace = c.environment.get("TF_WORKSPACE");
+  const bool others_follow = !has_file && (library || lacks_plain_value(c, c.inputs) || !c.unit_directories.empty());
+  std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
+  if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
+  return {std::move(description),
+          values_or_unknowns(c, c.inputs, others_follow),
+          workspace,
+          !others_follow,
+          has_file,
+          c.inputs};
 }
 
 // A secret may come from elsewhere.
@@ -180,22 +261,32 @@ void report_values_of_other_files(Compilation& c, const RootOptions& options) {
 }
 
 // A required variable that no environment sets comes from elsewhere.
-void report_lacking_values(Compilation& c, const std::vector<EnvironmentInputs>& all) {
+void report_lacking_values(Compilation& c, const std::vector<ValueSet>& sets) {
   const ModuleBody& root = c.program->body(ModuleId(0));
   for (const VariableInfo& variable : root.variables) {
-    const auto sets = [&](const EnvironmentInputs& one) { return one.second.contains(variable.name); };
-    const auto setter = std::ranges::find_if(all, sets);
-    if (setter == all.end() || !needs_value_from_file(root, variable)) continue;
-    for (const EnvironmentInputs& one : all)
-      if (!sets(one))
-        c.diags
-            .emit(variable.range, diag::EnvironmentLacksValue, one.first->name,
-                  address_of(*c.program, NameKind::Variable, variable.name), setter->first->name)
-            .note(one.first->header, "the environment is declared here");
+    const auto setter = std::ranges::find_if(sets, [&](const ValueSet& set) {
+      const auto given = set.inputs.find(variable.name);
+      return given != set.inputs.end() && given->second.value.is_known() && set.environment->unit.empty();
+    });
+    if (setter == sets.end() || !needs_value_from_file(root, variable)) continue;
+    for (const ValueSet& set : sets) {
+      if (!set.is_known || set.inputs.contains(variable.name) || !set.environment->unit.empty()) continue;
+      auto warning = c.diags.emit(variable.range, diag::EnvironmentLacksValue, set.name(),
+                                  address_of(*c.program, NameKind::Variable, variable.name), setter->name());
+      if (set.is_guessed())
+        warning.note({}, "the environment is guessed from " + set.description);
+      else
+        warning.note(set.environment->header, "the environment is declared here");
+    }
   }
 }
 
 }  // namespace
+
+std::string ValueSet::name() const {
+  if (!environment) return "";
+  return environment->name.empty() && is_guessed() ? environment->var_files.back() : environment->name;
+}
 
 std::vector<runtime::RootInput> root_inputs(const ValueSet& set) {
   std::vector<runtime::RootInput> inputs;
@@ -224,36 +315,20 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
                    "remove it; `check` tries each value of a tag that lists its values");
   // A wide pattern does not make a library a root.
   const RootDescription declared = library ? RootDescription() : checked_description(c, options);
-  if (!c.is_specification()) add_declared_environments(declared, environments);
-  const std::string workspace = c.environment.get("TF_WORKSPACE");
-  const bool has_file = std::ranges::any_of(options.variables, &frontend::VarArgument::is_file);
   std::vector<ValueSet> sets;
-  if (environments.empty() || has_file) {
-    const bool others_follow = !has_file && (library || lacks_plain_value(c, c.inputs) || !c.unit_directories.empty());
-    std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
-    if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
-    sets.push_back({std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace, !others_follow,
-                    has_file, "", c.inputs});
-    if (has_file) report_values_of_other_files(c, options);
+  if (!c.is_specification())
+    for (const RootEnvironment& one : declared.environments) sets.push_back(read_set(c, options, one));
+  for (const EnvironmentSetting& one : environments) sets.push_back(read_listed_set(c, options, one));
+  const bool has_file = std::ranges::any_of(options.variables, &frontend::VarArgument::is_file);
+  const bool is_declared = !sets.empty();
+  if (!is_declared && !has_file && c.is_terraform() && !c.diags.has_errors()) {
+    add_discovered_sets(c, options, sets);
+    add_unit_sets(c, options, sets);
   }
-  if (environments.empty() && !has_file && c.is_terraform() && !c.diags.has_errors())
-    for (GuessedValues& guess : guess_values(c, options))
-      sets.push_back({std::move(guess.description),
-                      values_or_unknowns(c, guess.inputs, lacks_plain_value(c, guess.inputs)), "", false, false,
-                      guess.name, guess.inputs, guess.is_known});
-  std::vector<EnvironmentInputs> all;
-  for (const EnvironmentSetting& environment : environments) {
-    std::optional<frontend::Inputs> inputs = read_environment_inputs(c, options, environment);
-    if (!inputs) {
-      sets.push_back({.description = {}, .values = {}, .workspace = {}, .name = environment.name, .is_known = false});
-      continue;
-    }
-    sets.push_back(
-        {environment.name.empty() ? "the files of `pravoc.hcl`" : fmt::format("environment `{}`", environment.name),
-         values_or_unknowns(c, *inputs, false), environment.workspace, true, true, environment.name, *inputs});
-    all.emplace_back(&environment, std::move(*inputs));
-  }
-  report_lacking_values(c, all);
+  report_lacking_values(c, sets);
+  if (has_file) report_values_of_other_files(c, options);
+  if (has_file || (!is_declared && !needs_environment(c, sets)))
+    sets.insert(sets.begin(), plain_set(c, has_file, library));
   return sets;
 }
 

@@ -1,23 +1,29 @@
 // The sets of values with which `check` evaluates a root (docs/guide/environments.md).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "runtime/interp/interpreter.h"
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/compile/root_description.h"
 
 namespace pravo::driver {
 
 struct ValueSet {
-  std::string description;         // continues "with ..."
-  std::map<NameId, Value> values;  // the other variables have their defaults
-  std::string workspace;           // empty: unknown
-  bool complete = true;            // false: a run gets further values from elsewhere
-  bool is_chosen = false;          // by an `environment` block or `-var-file`
-  std::string name{};              // short; empty unless it is one of several environments
-  frontend::Inputs inputs{};       // that `values` come from
-  bool is_known = true;            // false: it has only a name
+  std::string description;           // continues "with ..."
+  std::map<NameId, Value> values{};  // the other variables have their defaults
+  std::string workspace{};           // empty: unknown
+  bool complete = true;              // false: a run gets further values from elsewhere
+  bool is_chosen = false;            // by an environment or `-var-file`
+  frontend::Inputs inputs{};         // that `values` come from
+  bool is_known = true;              // false: it has only a name
+  std::optional<RootEnvironment> environment{};
+
+  // Short; empty unless it is one of several environments.
+  std::string name() const;
+  bool is_guessed() const { return environment && environment->is_guessed; }
 };
 
 std::vector<runtime::RootInput> root_inputs(const ValueSet& set);

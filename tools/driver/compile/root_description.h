@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,9 @@ struct RootEnvironment {
   std::string initial_workspace = "default";        // if `workspace` is empty
   std::string pattern{};                            // that the name matches, unless it is listed
   bool is_only_backend = false;                     // it is RootDescription::common_backend
+  bool is_guessed = false;                          // discovery has found it, and no run may use it
+  std::string unit{};                               // the real directory of the Terragrunt unit that it stands for
+  std::set<std::string> open_variables{};           // that further files of a guessed environment may set
 
   // Among several roots. Those without environments serve them all.
   bool is_selected_by(const std::string& option) const { return option.empty() || name.empty() || name == option; }

@@ -141,6 +141,8 @@ std::string values_markdown(const ValueTable& table, ValueSyntax syntax) {
   for (const size_t i : shown) paragraphs.push_back(group_markdown(groups[i], syntax));
   if (!table.is_complete || shown.size() < groups.size())
     paragraphs.emplace_back("Further instances or environments are not shown.");
+  if (table.is_guessed)
+    paragraphs.emplace_back("The environments are guessed, so a run may differ. Declare them in `pravoc.hcl`.");
   return llvm::join(paragraphs, "\n\n");
 }
 

@@ -25,6 +25,7 @@ struct ValueRow {
 struct ValueTable {
   std::vector<ValueRow> rows;
   bool is_complete = true;
+  bool is_guessed = false;  // an environment is not declared
 };
 
 std::string values_markdown(const ValueTable& table, ValueSyntax syntax);

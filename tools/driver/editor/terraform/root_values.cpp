@@ -69,7 +69,7 @@ class RootValues::Evaluation {
                         ? fmt::format("TF_VAR_{}", c_.names.text(variable.name))
                     : origin == frontend::VariableOrigin::VarOption ? "pravoc.hcl"
                     : given->second.range.valid()                   ? place(given->second.range)
-                                                                    : set.name + "/terragrunt.hcl");
+                                                                    : set.name() + "/terragrunt.hcl");
     }
     out.insert(out.end(), defaults.begin(), defaults.end());
     return out;
@@ -97,8 +97,13 @@ void RootValues::answer(std::span<const ValueQuestion> questions, const std::str
   Evaluation evaluation(*this, project);
   for (const ValueSet& set : sets) {
     // No run has just these values.
-    if (set.name.empty() && !set.complete && std::ranges::count_if(sets, &ValueSet::is_known) > 1) continue;
-    const std::string name = set.name.empty() && (sets.size() > 1 || !set.complete) ? "defaults" : set.name;
+    if (!set.environment && std::ranges::any_of(sets, [&](const ValueSet& other) {
+          return other.environment && other.is_known && (!set.complete || !other.workspace.empty());
+        }))
+      continue;
+    const std::string name = set.name().empty() && (sets.size() > 1 || !set.complete) ? "defaults" : set.name();
+    for (const ValueQuestion& question : questions)
+      question.answer->is_guessed |= set.is_guessed() && set.environment->unit.empty();
     const std::string environment = fmt::format("{}{}{}", prefix, prefix.empty() || name.empty() ? "" : " ", name);
     if (set.is_known)
       evaluation.answer(questions, set, environment);

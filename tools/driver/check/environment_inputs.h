@@ -1,0 +1,22 @@
+// Reads the values that one environment, declared or guessed, gives to the variables of a root.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+
+#include "tools/driver/check/check_root.h"
+#include "tools/driver/compile/root_description.h"
+
+namespace pravo::driver {
+
+// Continues "with ..." in a message.
+std::string describe_environment(const RootEnvironment& environment);
+
+// Nothing if its files have errors, which are only warnings for a guess. `ranges` has the place of each of its
+// `var_files`, or is empty.
+std::optional<frontend::Inputs> read_environment_inputs(Compilation& compilation, const RootOptions& options,
+                                                        const RootEnvironment& environment,
+                                                        std::span<const SourceRange> ranges);
+
+}  // namespace pravo::driver
