@@ -64,11 +64,12 @@ def paths(top):
     tree = Tree(top, "linked file",
                 {"shared/locals.hcl": UNUSED, "c/main.tf": 'output "o" {\n  value = local.spare\n}\n'},
                 {f"{root}/locals.tf": "../shared/locals.hcl" for root in "abc"})
-    tree.finds([("unused-local", "shared/locals.hcl")], "./...")
-    finding = tree.report("./...")["diagnostics"][0]
+    tree.finds([], "./...")
+    tree.finds([("unused-local", "shared/locals.hcl")], "a", "b")
+    finding = tree.report("a", "b")["diagnostics"][0]
     expect("the finding names the link, and offers no edit that would break another root",
            "`a/locals.tf`" in finding["notes"][0]["message"] and not finding["fixes"], str(finding))
-    text = tree.check("./...")
+    text = tree.check("a", "b")
     expect("a linked file has an excerpt", "spare = 1" in text.stderr, text)
 
     tree = Tree(top, "message with a path", {"a/main.tf": call("../m"), "b/c/main.tf": call("../../m"),

@@ -178,7 +178,7 @@ inputs = {{
 }}
 '''})
         self.assertEqual(sorted(self.missing()), ["absent", "by_state", "included"])
-        self.assertIn((SECRET, "live/app/terragrunt.hcl", 12), self.places())
+        self.assertRegex(self.project.run("check", "./...").stderr, r"live/app/terragrunt.hcl:12:\d+: also read here")
         self.project.run("check", "-baseline=b.json", "-update-baseline", "./...")
         self.assertEqual(self.findings("-baseline=b.json", "./..."), [])
 

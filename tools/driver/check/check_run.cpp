@@ -41,6 +41,7 @@ struct RootCandidate {
   std::vector<size_t> used;
   RootSummary summary;
   std::vector<Finding> findings;
+  std::vector<std::string> own_files;  // of its root module and its variables
   std::set<std::string> unknown_providers;
   StateSummary links;
 };
@@ -147,6 +148,7 @@ class CheckRun {
     candidate.unknown_providers = providers_without_schema(*root);
     candidate.summary.library = root->library;
     candidate.findings = findings_of(*root->compilation);
+    if (candidates_.size() > 1) candidate.own_files = own_files_of(*root->compilation);
     if (request_.filter) request_.filter(*root, candidate.findings);
     if (request_.visit) request_.visit(*root);
   }
@@ -163,6 +165,18 @@ class CheckRun {
     summary.read = true;
     summary.modules = configuration.module_count();
     summary.resources = std::max(summary.resources, configuration.resource_count());
+  }
+
+  // None after an error, since the root then gives no advice.
+  std::vector<std::string> own_files_of(const Compilation& c) {
+    std::vector<std::string> out;
+    for (uint32_t i = 0; i < c.sources.size() && !c.diags.has_errors(); ++i) {
+      const std::string_view name = c.sources.name(FileId(i));
+      if (!c.sources.secret(FileId(i)) && name.find('/') != std::string_view::npos) continue;
+      const std::string real = disk_.resolve(load::join_path(c.prefix.empty() ? "." : c.prefix, name)).real;
+      if (!real.empty()) out.push_back(paths_.of(real));
+    }
+    return out;
   }
 
   std::vector<Finding> findings_of(const Compilation& compilation) {
@@ -249,6 +263,7 @@ class CheckRun {
     for (RootCandidate* root : roots) {
       for (Finding& finding : std::exchange(root->findings, {}))
         findings.add(std::move(finding), root->summary.directory);
+      for (const std::string& path : root->own_files) findings.add_reader(path, root->summary.directory);
       result.unknown_providers.merge(root->unknown_providers);
       result.roots.push_back(std::move(root->summary));
     }

@@ -1,11 +1,13 @@
 #include "tools/driver/check/unique_findings.h"
 
+#include <algorithm>
 #include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "frontend/settings/preflight_settings.h"
+#include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 
@@ -20,6 +22,10 @@ bool is_stored_secret(DiagnosticKind kind) {
 std::string finding_identity(const Finding& finding, const std::string& root) {
   const FindingLocation& at = finding.location;
   if (at.path.empty()) return fmt::format("{}\n{}\n{}", diagnostic_id(finding.kind), root, finding.message);
+  // The message goes on with the writer, but all units of a module have one fix.
+  if (finding.kind == diag::SecretFromOtherState.kind && !finding.trace.empty())
+    return fmt::format("{}\n{}\n{}", finding.message.substr(0, finding.message.rfind(" of `")),
+                       finding.trace.front().location.path, finding.trace.front().location.begin.byte);
   std::string out = fmt::format("{}\n{}\n{}-{}\n", diagnostic_id(finding.kind), at.path, at.begin.byte, at.end.byte);
   if (is_stored_secret(finding.kind)) return out;
   // One `roots` block names the files of many roots and environments.
@@ -42,21 +48,38 @@ void merge_stored_secrets(Finding& kept, Finding other) {
   if (!same_fix) kept.fixes.clear();
 }
 
+void merge_secret_readers(Finding& kept, const Finding& other) {
+  kept.severity = std::min(kept.severity, other.severity);
+  std::vector<FindingRemark> notes = other.notes;
+  if (other.location != kept.location) notes.push_back({other.location, "also read here"});
+  for (FindingRemark& note : notes)
+    if (std::ranges::count(kept.notes, note) == 0) kept.notes.push_back(std::move(note));
+}
+
 }  // namespace
 
 void UniqueFindings::add(Finding finding, const std::string& root) {
   const auto [at, added] = index_.try_emplace(finding_identity(finding, root), findings_.size());
+  if (finding.kind.has(diag::kUnused) || finding.kind == diag::UndeclaredVariableValue.kind)
+    reporters_[at->second].insert(root);
   if (added)
     findings_.push_back(std::move(finding));
   else if (is_stored_secret(finding.kind))
     merge_stored_secrets(findings_[at->second], std::move(finding));
+  else if (finding.kind == diag::SecretFromOtherState.kind)
+    merge_secret_readers(findings_[at->second], finding);
   else if (finding.severity < findings_[at->second].severity)
     findings_[at->second] = std::move(finding);
 }
 
 std::vector<Finding> UniqueFindings::take() {
-  index_.clear();
-  return std::exchange(findings_, {});
+  std::vector<Finding> out;
+  out.reserve(findings_.size());
+  for (size_t i = 0; i < findings_.size(); ++i)
+    if (!reporters_.contains(i) || std::ranges::includes(reporters_[i], readers_[findings_[i].location.path]))
+      out.push_back(std::move(findings_[i]));
+  *this = {};
+  return out;
 }
 
 }  // namespace pravo::driver

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "ir/diagnostics/index.h"
+#include "ir/diagnostics/passes.h"
 #include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
@@ -92,6 +93,24 @@ void merge_repeated_errors(std::vector<driver::Finding>& findings) {
   findings = std::move(kept);
 }
 
+// A repository may store hundreds of secrets, all with the same advice. Beyond the first few, each gets one line.
+std::string take_further_secrets(std::vector<driver::Finding*>& order, const Terminal& terminal) {
+  constexpr size_t kAlwaysInFull = 5;
+  size_t count = 0;
+  std::string lines;
+  std::erase_if(order, [&](const driver::Finding* finding) {
+    if (finding->kind != diag::SecretInState.kind || finding->severity == Severity::Error || ++count <= kAlwaysInFull)
+      return false;
+    lines += fmt::format("  {}: {}\n", place_text(finding->location), printable(finding->message));
+    return true;
+  });
+  if (lines.empty()) return {};
+  const std::string heading =
+      fmt::format("{} more of [{}] (`-all` shows their traces and advice):", count - kAlwaysInFull,
+                  diagnostic_id(diag::SecretInState.kind));
+  return terminal.paint(Style::Bold, heading) + '\n' + lines + '\n';
+}
+
 std::string findings_text(const std::vector<driver::Finding>& findings, Listing listing, const Terminal& terminal) {
   const FindingsByKind frequent = listing == Listing::Summarised ? frequent_findings(findings) : FindingsByKind();
   std::vector<driver::Finding> listed;
@@ -104,10 +123,11 @@ std::string findings_text(const std::vector<driver::Finding>& findings, Listing 
   for (driver::Finding& finding : listed) order.push_back(&finding);
   std::stable_sort(order.begin(), order.end(),
                    [](const auto* a, const auto* b) { return driver::importance(*a) < driver::importance(*b); });
+  const std::string secrets = listing == Listing::Summarised ? take_further_secrets(order, terminal) : "";
   driver::add_missing_excerpts(order);
   std::string out;
   for (const driver::Finding* finding : order) out += render_text(terminal, *finding) + "\n";
-  return out + frequent_findings_text(frequent, terminal);
+  return out + secrets + frequent_findings_text(frequent, terminal);
 }
 
 std::vector<std::string> library_directories(const driver::CheckResult& result) {

@@ -120,6 +120,12 @@ std::vector<Finding> RootAnalysis::findings(const std::string& path) const {
   return out;
 }
 
+bool RootAnalysis::has_own_file(const std::string& path) const {
+  if (!target_.var_file.empty() || !inputs_.files.contains(path) || edited_.contains(path)) return false;
+  if (incremental_ != nullptr && incremental_->hides_advice()) return false;
+  return resolved_path(target_.root + path.substr(path.rfind('/'))) == path;
+}
+
 void RootAnalysis::add_files_with_findings(std::set<std::string>& out) const {
   for (const auto& [path, list] : findings_) out.insert(path);
 }

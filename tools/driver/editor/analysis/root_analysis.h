@@ -60,6 +60,8 @@ class RootAnalysis {
 
   // The empty path has those without a location. An edited file has none, since they are of an older text.
   std::vector<Finding> findings(const std::string& path) const;
+  // Whether findings() has the advice on this file, and the root module holds it or a link of that name to it.
+  bool has_own_file(const std::string& path) const;
   void add_files_with_findings(std::set<std::string>& out) const;
 
  private:

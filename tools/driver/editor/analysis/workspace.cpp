@@ -232,8 +232,10 @@ class Workspace::State {
     UniqueFindings unique;
     if (const auto found = unlocated.find(resolved); found != unlocated.end())
       for (const Finding& finding : found->second) unique.add(finding, "");
-    for (const auto& [target, analysis] : analyses)
+    for (const auto& [target, analysis] : analyses) {
       for (Finding& finding : analysis.findings(resolved)) unique.add(std::move(finding), target.root);
+      if (analyses.size() > 1 && analysis.has_own_file(resolved)) unique.add_reader(resolved, target.root);
+    }
     std::vector<Finding> out = unique.take();
     for (Finding& finding : out) use_editor_paths(finding);
     return out;
