@@ -1,5 +1,9 @@
 #include "frontend/hcl/parse.h"
 
+#include <array>
+#include <atomic>
+#include <memory>
+
 #include "frontend/hcl/json_parser.h"
 #include "frontend/hcl/json_text.h"
 #include "frontend/hcl/lexer.h"
@@ -50,10 +54,46 @@ SyntaxTree parse_file(const SourceManager& sources, FileId file, TextKind kind, 
   return tree;
 }
 
+// The last large file with errors. An editor asks for it several times for each keystroke, and recovery is slow.
+struct FaultyFile {
+  std::string text;
+  SyntaxTree tree;
+  Diagnostics diags;
+
+  SyntaxTree repeat(FileId file, Diagnostics& out) const {
+    const auto move = [&](SourceRange& range) { range.file = range.valid() ? file : range.file; };
+    for (Diagnostic d : diags.all()) {
+      move(d.range);
+      for (DiagnosticNote& note : d.notes) move(note.range);
+      for (FixEdit& fix : d.fixes) move(fix.range);
+      out.add(std::move(d));
+    }
+    SyntaxTree copy = tree;
+    copy.file = file;
+    return copy;
+  }
+};
+
 }  // namespace
 
 SyntaxTree parse_native(const SourceManager& sources, FileId file, Diagnostics& diags) {
-  return parse_file(sources, file, TextKind::Body, diags);
+  constexpr size_t kSmallestKept = 1U << 14;
+  constexpr size_t kLargestKept = 1U << 20;
+  const std::string_view text = sources.text(file);
+  if (text.size() < kSmallestKept || text.size() > kLargestKept)
+    return parse_file(sources, file, TextKind::Body, diags);
+  // The messages about a secret file quote less.
+  static std::array<std::atomic<std::shared_ptr<const FaultyFile>>, 2> kept;
+  auto& slot = kept.at(sources.secret(file) ? 1 : 0);
+  std::shared_ptr<const FaultyFile> last = slot.load();
+  if (last == nullptr || text != last->text) {
+    Diagnostics found;
+    SyntaxTree tree = parse_file(sources, file, TextKind::Body, found);
+    if (found.empty()) return tree;
+    last = std::make_shared<const FaultyFile>(FaultyFile{std::string(text), std::move(tree), std::move(found)});
+    slot.store(last);
+  }
+  return last->repeat(file, diags);
 }
 
 SyntaxTree parse_expression(const SourceManager& sources, FileId file, Diagnostics& diags) {

@@ -51,8 +51,8 @@ def units(text, encoding):
 
 
 def position_of(text, offset, encoding="utf-16"):
-    lines = LINE_END.split(text[:offset])
-    return {"line": len(lines) - 1, "character": units(lines[-1], encoding)}
+    before = text[:offset].replace("\r\n", "\n").replace("\r", "\n")
+    return {"line": before.count("\n"), "character": units(before.rpartition("\n")[2], encoding)}
 
 
 def offset_of(text, position, encoding="utf-16"):

@@ -239,7 +239,7 @@ def measure_repository(directory: pathlib.Path, queries: bool, options: argparse
 
 
 def print_repositories(results: dict[str, Figures]) -> None:
-    print("\ntimes of a keystroke in ms (aim: p95 <= 30, with queries 60, hover 100)\n")
+    print("\ntimes of a keystroke in ms (aim: p95 <= 30, with queries 50, hover 100)\n")
     report.print_table(["repository", "median", "p95", "worst", "CPU: median", "p95", "worst", "rest", "hover",
                         "edited"],
                        [[name, *(f"{value:.1f}" for value in one.values())] for name, one in results.items()])

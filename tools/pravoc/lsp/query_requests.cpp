@@ -70,10 +70,13 @@ class FileQuery {
     Json items = Json::array();
     for (const editor::CompletionItem& item : found.items) {
       const bool snippet = client_.snippets && !item.snippet.empty();
-      Json out{{"label", item.label},
-               {"kind", kind_numbers(item.kind).completion},
-               {"sortText", fmt::format("{:05}", items.size())},
-               {"textEdit", {{"range", replaced}, {"newText", snippet ? item.snippet : item.label}}}};
+      // Initializer lists would copy each member several times, and a provider has thousands of types.
+      Json out;
+      out["label"] = item.label;
+      out["kind"] = kind_numbers(item.kind).completion;
+      out["sortText"] = fmt::format("{:05}", items.size());
+      out["textEdit"]["range"] = replaced;
+      out["textEdit"]["newText"] = snippet ? item.snippet : item.label;
       if (snippet) out["insertTextFormat"] = 2;
       if (!item.detail.empty()) out["detail"] = item.detail;
       if (!item.documentation.empty()) out["documentation"] = markup(item.documentation, client_.markdown_completion);

@@ -15,6 +15,7 @@
 #include "tools/driver/editor/analysis/file_edit.h"
 #include "tools/driver/editor/analysis/pace.h"
 #include "tools/driver/editor/analysis/slice_file_system.h"
+#include "tools/driver/editor/analysis/syntax_check.h"
 
 namespace pravo::driver::incremental {
 
@@ -37,10 +38,16 @@ void insert_findings(std::vector<Finding> added, FindingsByFile& findings, std::
   }
 }
 
+// A slice holds all of a file with syntax errors, so a large one gets only those errors.
+bool is_only_parsed(const Outline& outline) {
+  return outline.has_syntax_errors && outline.text().size() > kKeystrokeBytes;
+}
+
 // Whether the declarations that a symbol names suffice to load and lower it.
 bool can_be_previewed(const Symbol& symbol) {
   return symbol.kind != ItemKind::Call && symbol.kind != ItemKind::Settings && symbol.kind != ItemKind::Refactoring &&
-         std::ranges::none_of(symbol.declarations, [](const Item* item) { return item->file->incomplete; });
+         std::ranges::none_of(symbol.declarations,
+                              [](const Item* item) { return item->file->incomplete || is_only_parsed(*item->file); });
 }
 
 }  // namespace
@@ -420,8 +427,13 @@ void IncrementalCheck::preview(const DocumentTexts& documents, FindingsByFile& f
   CheckedSlice checked;
   for (Symbol* symbol : changes_.edited)
     if (can_be_previewed(*symbol)) checked.impact.checked.insert(symbol);
-  for (const ModuleFile* file : changes_.files)
-    if (file->outline->has_syntax_errors) checked.impact.files.insert(file);
+  for (const ModuleFile* file : changes_.files) {
+    if (is_only_parsed(*file->outline))
+      std::ranges::move(syntax_errors(file->outline->path, file->outline->text()),
+                        std::back_inserter(checked.findings));
+    else if (file->outline->has_syntax_errors)
+      checked.impact.files.insert(file);
+  }
   checked.slice = *select_slice(
       graph_, checked.impact,
       {.limit = SIZE_MAX, .values_changed = changes_.values, .with_all_users = SymbolSet(), .shallow = true});

@@ -8,6 +8,8 @@
 
 namespace pravo::driver {
 
+std::vector<Finding> syntax_errors(const std::string& path, std::string_view text);
+
 // Replaces the syntax errors of a file in native syntax. Its other findings move with the text.
 void renew_syntax_errors(const std::string& path, const std::string& before, const std::string& after,
                          FindingsByFile& findings, std::set<std::string>& touched);

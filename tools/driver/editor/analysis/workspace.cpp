@@ -1,6 +1,7 @@
 #include "tools/driver/editor/analysis/workspace.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -362,9 +363,12 @@ std::vector<std::string> Workspace::open_documents() const {
 
 std::shared_ptr<const std::string> Workspace::text(const std::string& path) const {
   const auto document = state_->documents.find(path);
-  const auto open =
-      state_->texts.find(document == state_->documents.end() ? resolved_path(path) : document->second.resolved);
-  if (open != state_->texts.end()) return open->second;
+  if (document != state_->documents.end()) return state_->texts.at(document->second.resolved);
+  // Each query asks for all files of a module, and resolving a path takes a system call for each of its directories.
+  const auto is_namesake = [&](const auto& open) { return tfindex::file_name(open.first) == tfindex::file_name(path); };
+  if (std::error_code ignored;
+      std::ranges::any_of(state_->texts, is_namesake) || std::filesystem::is_symlink(path, ignored))
+    if (const auto open = state_->texts.find(resolved_path(path)); open != state_->texts.end()) return open->second;
   if (load::file_kind(path) != load::FileKind::Regular) return nullptr;
   load::FileText file = load::read_file(path);
   return file.error.empty() ? std::make_shared<const std::string>(std::move(file.text)) : nullptr;

@@ -62,9 +62,11 @@ std::string repaired_text(const Document& document, uint32_t offset, Span name, 
     if (item.span.begin <= name.begin) kept.begin = item.span.begin;
     if (item.span.begin > line_end) kept.end = std::min(kept.end, item.span.begin);
   }
-  return fmt::format("{}{}{}{}{}{}{}{}", std::string(kept.begin, ' '), document.text({kept.begin, offset}),
-                     kPlaceholder, document.text({offset, name.end}), repair.after_name,
-                     document.text({name.end, line_end}), repair.after_line, document.text({line_end, kept.end}));
+  // The padding is a line of its own, because recovery measures indentation.
+  const std::string padding = kept.begin == 0 ? "" : std::string(kept.begin - 1, ' ') + '\n';
+  return fmt::format("{}{}{}{}{}{}{}{}", padding, document.text({kept.begin, offset}), kPlaceholder,
+                     document.text({offset, name.end}), repair.after_name, document.text({name.end, line_end}),
+                     repair.after_line, document.text({line_end, kept.end}));
 }
 
 class Completer {
