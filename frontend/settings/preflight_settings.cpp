@@ -17,10 +17,9 @@ struct Catalogue {
   std::string_view extension;
   std::string_view text;
 
-  bool has_names() const { return extension == ".hcl"; }
   bool is_in(CataloguePart part) const {
-    return part == CataloguePart::Names ? has_names()
-                                        : (part == CataloguePart::Members) == (extension == ".members.hcl");
+    return part == CataloguePart::Static ? extension == ".hcl" || extension == ".values.hcl"
+                                         : (part == CataloguePart::Members) == (extension == ".members.hcl");
   }
 };
 
@@ -114,7 +113,7 @@ PreflightSettings load_catalogues(Names& names) {
   PreflightSettings out;
   std::vector<std::string> rule_names;
   for (const Catalogue& catalogue : kCatalogues)
-    if (catalogue.has_names())
+    if (catalogue.is_in(CataloguePart::Static))
       add_catalogue(
           catalogue, [](std::string_view /*type*/) { return true; }, names, out, rule_names);
   return out;

@@ -12,16 +12,16 @@ namespace pravo::settings {
 
 inline constexpr std::string_view kSettingsFileName = "pravoc.hcl";
 
-// A static check compares only names, so it saves the time for decoding the other files of the catalogue.
+// A static check compares only names and values, so it saves the time for decoding the other files of the catalogue.
 // `All` is all that a plan needs, which `Members` is not part of.
-enum class CataloguePart : uint8_t { Names, All, Members };
+enum class CataloguePart : uint8_t { Static, All, Members };
 
 // `file` is the user's, if there is one. Of the catalogue only the rules for `types` are loaded.
 PreflightSettings load_preflight_settings(const SourceManager& sources, std::optional<FileId> file,
                                           const std::set<std::string_view>& types, CataloguePart part, Names& names,
                                           Diagnostics& diags);
 
-// The built-in rules for the names of all resource types.
+// The built-in rules for a static check of all resource types.
 PreflightSettings load_catalogues(Names& names);
 
 }  // namespace pravo::settings

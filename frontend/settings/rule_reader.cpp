@@ -37,6 +37,7 @@ constexpr auto kConditionRule = rule_arguments(required("condition"));
 constexpr auto kConflictRule = rule_arguments("data", "arguments", "missing", "contents", "key");
 constexpr auto kContentsRule = rule_arguments("data", "arguments", "missing", required("contents"), "emptied_by");
 constexpr ArgumentRow kMemberRule[] = {required("targets"), required("contents")};
+constexpr auto kPolicyRule = rule_arguments(required("use"));
 constexpr auto kUnusedRule = rule_arguments(required("used_by"), "key");
 
 constexpr BlockRow kNameBlocks[] = {{"nesting"}};
@@ -57,6 +58,7 @@ constexpr RuleKindRow kRuleKinds[] = {
     {"must_hold", Kind::MustHold, {"a `must_hold` block", kConditionRule}},
     {"must_not_conflict", Kind::MustNotConflict, {"a `must_not_conflict` block", kConflictRule, kConflictBlocks}},
     {"must_be_within", Kind::MustBeWithin, {"a `must_be_within` block", kContentsRule, kWithinBlocks}},
+    {"must_be_policy", Kind::MustBePolicy, {"a `must_be_policy` block", kPolicyRule}},
     {"must_allow_destroy", Kind::MustAllowDestroy, {"a `must_allow_destroy` block", kConditionRule}},
     {"must_be_unused", Kind::MustBeUnused, {"a `must_be_unused` block", kUnusedRule}},
     {"must_be_empty", Kind::MustBeEmpty, {"a `must_be_empty` block", kContentsRule, kEmptyBlocks}},
@@ -176,6 +178,16 @@ void read_contents(BlockReader& block, const Variables& variables, PreflightRule
   if (reads && !rule.contents) block.refuse(rule.range, "`contents` must say what the read has found");
 }
 
+void read_policy_use(BlockReader& block, PreflightRule& rule) {
+  const std::string use = block.text("use").value_or("resource");
+  if (use == "identity")
+    rule.policy_use = PolicyUse::Identity;
+  else if (use == "trust")
+    rule.policy_use = PolicyUse::Trust;
+  else if (use != "resource")
+    block.refuse(block.range("use"), R"(`use` must be "identity", "trust" or "resource")");
+}
+
 void read_arguments_of_kind(BlockReader& block, const Variables& variables, PreflightRule& rule) {
   switch (rule.kind) {
     case Kind::MustNotExist:
@@ -194,6 +206,8 @@ void read_arguments_of_kind(BlockReader& block, const Variables& variables, Pref
     case Kind::MustBeWithin:
       if (rule.parent_type.empty()) block.refuse(rule.range, "a `parent` block is required");
       return read_contents(block, variables, rule);
+    case Kind::MustBePolicy:
+      return read_policy_use(block, rule);
     case Kind::MustBeEmpty:
       return read_contents(block, variables, rule);
     case Kind::MustBeUnused:

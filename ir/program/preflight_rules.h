@@ -43,6 +43,9 @@ struct RuleTarget {
   SourceRange range;
 };
 
+// What an IAM policy is attached to, which decides the elements of its statements.
+enum class PolicyUse : uint8_t { Identity, Trust, Resource };
+
 struct PreflightRule {
   enum class Kind : uint8_t {
     MustNotExist,
@@ -50,6 +53,7 @@ struct PreflightRule {
     MustHold,
     MustNotConflict,
     MustBeWithin,
+    MustBePolicy,
     MustAllowDestroy,
     MustBeUnused,
     MustBeEmpty,
@@ -95,6 +99,8 @@ struct PreflightRule {
 
   std::string parent_argument;  // only objects with the same id in this argument are compared
   std::string parent_type;
+
+  PolicyUse policy_use = PolicyUse::Resource;
 
   bool is_for_drift() const { return kind == Kind::MustBeManaged || kind == Kind::Manages; }
   bool checks_destroy() const {

@@ -5,6 +5,8 @@
 
 namespace pravo::runtime {
 
+struct ValuePlace;
+
 struct EvaluatedInstance {
   const ModuleBody* body = nullptr;
   const ResourceInfo* info = nullptr;
@@ -13,6 +15,7 @@ struct EvaluatedInstance {
   // kNoConfig if it is one of several instances of a provider, or if this stands for any instance of its block.
   passes::ConfigIndex provider = passes::kNoConfig;
   const ProviderInfo* provider_block = nullptr;  // instead of `info` and `address`
+  const ValuePlace* place = nullptr;             // of `config`; valid only while the instance is visited
 };
 
 }  // namespace pravo::runtime

@@ -30,14 +30,13 @@ std::optional<Type> plain_argument_type(const Program& program, const ResourceIn
   return member && !member->holds_secret() && !member->is_write_only() ? member->plain_type() : std::nullopt;
 }
 
-// The state then decides its value.
+}  // namespace
+
 bool has_ignored_changes(const ResourceInfo& info, std::string_view name) {
   return info.ignore_all_changes || std::ranges::any_of(info.ignore_changes, [&](const Path& path) {
            return path.empty() || path[0].name.view() == name;
          });
 }
-
-}  // namespace
 
 const ConfiguredObjects::Shape& ConfiguredObjects::shape(const ModuleBody& body, uint32_t resource) {
   std::vector<Shape>& shapes = shapes_[&body];

@@ -19,6 +19,7 @@
 #include "runtime/exec/conditions/conditions.h"
 #include "runtime/exec/core/instance_table.h"
 #include "runtime/exec/core/provider_words.h"
+#include "runtime/interp/value_origin.h"
 #include "runtime/partial/misspelt_values.h"
 #include "runtime/partial/table_lookups.h"
 #include "runtime/plan/import_address.h"
@@ -212,6 +213,8 @@ class PartialEvaluation::Pass final : private ValidationSink {
                                  std::string(program_.text(info.name))};
     visit_imports(module, info, instance.address.resource);
     const auto address = [&] { return instance.address.to_string(); };
+    ValuePlace place{&interpreter_, &module, body.operand(info.inst, 0)};
+    instance.place = &place;
     const SchemaBlock* schema = passes::find_schema(program_, info, shared_.schemas_);
     for (uint32_t row = 0; row < rows && has_budget(); ++row) {
       if (!for_any_input_ && info.expand.valid()) instance.address = instance_address(interpreter_, module, index, row);
@@ -220,6 +223,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
       if (config.failed()) report(module, config.fault, address());
       for (const InstId trigger : info.replace_triggered_by) visit_trigger(module, trigger, row, address());
       instance.config = std::move(config.value);
+      place.row = row;
       if (config.ready() && has_budget() && (schema == nullptr || fits(module, *schema, instance)) && visit_)
         visit_(instance);
     }

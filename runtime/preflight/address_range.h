@@ -19,6 +19,10 @@ struct AddressRange {
   bool contains(const AddressRange& other) const {
     return is_v6 == other.is_v6 && first <= other.first && other.last <= last;
   }
+  bool is_within(std::string_view text) const {
+    const std::optional<AddressRange> outer = parse(text);
+    return outer && outer->contains(*this);
+  }
   bool overlaps(const AddressRange& other) const { return contains(other) || other.contains(*this); }
 };
 

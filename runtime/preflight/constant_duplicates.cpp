@@ -42,19 +42,6 @@ std::optional<Iteration> constant_instances(ModuleConstants& constants, InstId e
   return over.ok() ? std::optional(std::move(*over)) : std::nullopt;
 }
 
-// Without a schema, these are the arguments that a rule may read although the configuration leaves them out.
-std::vector<std::pair<Str, Value>> unset_arguments(const PreflightRule& rule) {
-  std::vector<std::pair<Str, Value>> out;
-  for (const RuleExpression* expression : {&rule.when, &rule.import_id, &rule.arguments, &rule.key}) {
-    if (!*expression) continue;
-    const ModuleBody& body = expression->program->body(ModuleId(0));
-    for (uint32_t i = 0; i < body.insts.size(); ++i)
-      if (const Inst& inst = body.inst(InstId(i)); inst.kind == OpKind::Attr)
-        out.emplace_back(Str(expression->program->text(NameId(inst.payload))), Value());
-  }
-  return out;
-}
-
 class DuplicateSearch {
  public:
   DuplicateSearch(const PreflightSettings& settings, const Program& program, const Refactorings& refactorings,
@@ -157,11 +144,11 @@ class DuplicateSearch {
     }
     // Most names depend on a variable or a resource, and then the other arguments do not matter.
     if (target.is_unknown()) return;
-    std::vector<std::pair<Str, Value>> arguments = unset_arguments(*rule.rule);
+    std::vector<std::pair<Str, Value>> arguments;
+    arguments.reserve(fields.size());
     for (uint32_t i = 0; i < fields.size(); ++i)
       arguments.emplace_back(Str(program_.text(fields[i])), is_target(i) ? target : argument(i));
-    Subject subject{&rules, Value::object(std::move(arguments))};
-    if (rules.schema != nullptr) mark_sensitive_arguments(rules.schema->block, subject.planned);
+    const Subject subject = configured_subject(rules, *rule.rule, Value::object(std::move(arguments)));
     const std::optional<Claim> claim = claim_of(rule, subject).claim;
     if (!claim || !claim->known) return;
     if (listed_ != nullptr) {
@@ -177,14 +164,6 @@ class DuplicateSearch {
     if (rule->only_warns || settings_.mode == PreflightMode::Warn || may_be_imported(address))
       d.severity = Severity::Warning;
     diags_.add(std::move(d));
-  }
-
-  static void mark_sensitive_arguments(const SchemaBlock& block, Value& object) {
-    std::vector<PathMarks> marks;
-    for (const SchemaAttribute& attribute : block.attributes)
-      if (attribute.sensitive && object.find(attribute.name) != nullptr)
-        marks.push_back({{PathStep::attribute(Str(attribute.name))}, MarkSet::Sensitive});
-    object = object.mark_with_paths(marks);
   }
 
   bool may_be_imported(const InstanceAddress& address) const {

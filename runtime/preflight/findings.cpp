@@ -8,6 +8,7 @@
 #include "ir/diagnostics/preflight.h"
 #include "ir/program/language_traits.h"
 #include "ir/value/quoted.h"
+#include "runtime/preflight/policy_grammar.h"
 #include "runtime/show/notation.h"
 #include "runtime/support/visible.h"
 
@@ -188,6 +189,17 @@ Diagnostic Finding::nested_with(const Claim& claim, const std::string& name) con
 
 Diagnostic Finding::outside_network() const {
   return finished(*this, make_diagnostic(range, diag::OutsideNetwork, named_value(*this), rule->parent_argument));
+}
+
+std::optional<Diagnostic> Finding::malformed_policy() const {
+  constexpr size_t kMaxFaults = 8;
+  const auto parts = subject.documents.find(rule.target);
+  const std::vector<std::string> faults = policy_faults(
+      parts == subject.documents.end() ? value : parts->second.with_marks(value.marks()), rule->policy_use);
+  if (faults.empty()) return std::nullopt;
+  Diagnostic d = make_diagnostic(range, diag::MalformedPolicy, faults.front());
+  for (size_t i = 1; i < std::min(faults.size(), kMaxFaults); ++i) d.notes.push_back({{}, "also, " + faults[i]});
+  return finished(*this, std::move(d));
 }
 
 Diagnostic Finding::destroy_blocked() const {

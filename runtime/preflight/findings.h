@@ -36,6 +36,8 @@ struct Finding {
   // `name` is the import id of an object that encloses the claimed one, or lies within it.
   Diagnostic nested_with(const Claim& claim, const std::string& name) const;
   Diagnostic outside_network() const;
+  // Nothing if the known parts of the policy are well-formed.
+  std::optional<Diagnostic> malformed_policy() const;
   Diagnostic destroy_blocked() const;
   // With `until_updated`, the plan ends the use, but only after the destroy.
   Diagnostic used_by(const std::string& user, bool until_updated) const;

@@ -36,6 +36,19 @@ void collect_targets(const Value& value, std::span<const std::string> rest, Mark
   }
 }
 
+// Without a schema, these are the arguments that a rule may read although the configuration leaves them out.
+std::vector<std::pair<Str, Value>> unset_arguments(const PreflightRule& rule) {
+  std::vector<std::pair<Str, Value>> out;
+  for (const RuleExpression* expression : {&rule.when, &rule.import_id, &rule.arguments, &rule.key}) {
+    if (!*expression) continue;
+    const ModuleBody& body = expression->program->body(ModuleId(0));
+    for (uint32_t i = 0; i < body.insts.size(); ++i)
+      if (const Inst& inst = body.inst(InstId(i)); inst.kind == OpKind::Attr)
+        out.emplace_back(Str(expression->program->text(NameId(inst.payload))), Value());
+  }
+  return out;
+}
+
 }  // namespace
 
 Value Subject::location() const {
@@ -69,6 +82,17 @@ Subject destroyed_subject(const TypeRules& rules, const runtime::InstanceChange&
   Subject subject{&rules, object, object};
   subject.own_location = !subject.location().is_null();
   return subject;
+}
+
+Subject configured_subject(const TypeRules& rules, const PreflightRule& rule, const Value& config) {
+  std::vector<std::pair<Str, Value>> arguments = unset_arguments(rule);
+  for (size_t i = 0; i < config.length(); ++i) {
+    const SchemaAttribute* attribute =
+        rules.schema == nullptr ? nullptr : rules.schema->block.attribute(config.key(i).view());
+    const MarkSet marks = attribute != nullptr && attribute->sensitive ? MarkSet::Sensitive : MarkSet::None;
+    arguments.emplace_back(config.key(i), config.element(i).with_marks(marks));
+  }
+  return {&rules, Value::object(std::move(arguments)).with_marks(config.marks())};
 }
 
 std::vector<TargetValue> target_values(const Value& object, const RuleTarget& target) {

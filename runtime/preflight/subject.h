@@ -1,6 +1,7 @@
 // A resource instance as pre-flight rules see it, and the evaluation of their expressions on it.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,7 +17,8 @@ struct Subject {
   Value planned;  // `new`
   Value prior{};  // `old`; null for a create
   std::string_view action = "create";
-  bool own_location = false;  // its configuration sets the location argument
+  bool own_location = false;                       // its configuration sets the location argument
+  std::map<const RuleTarget*, Value> documents{};  // the known parts of unknown policies
 
   // Null if the type has none, or it is not set.
   Value location() const;
@@ -27,6 +29,8 @@ struct Subject {
 Subject subject_of(const TypeRules& rules, const runtime::InstanceChange& change, const Value& config);
 // The object that a change destroys.
 Subject destroyed_subject(const TypeRules& rules, const runtime::InstanceChange& change);
+// For a check without a plan. `config` is as it is written, and what `rule` reads beyond it is null.
+Subject configured_subject(const TypeRules& rules, const PreflightRule& rule, const Value& config);
 
 struct TargetValue {
   Path path;

@@ -152,7 +152,7 @@ must_not_conflict "network-acl-rule-number" {
   targets  = ["aws_network_acl_rule.rule_number"]
   noun     = "rule number"
   severity = "warning"
-  key      = "${value} ${self.egress}"
+  key      = "${value} ${coalesce(self.egress, false)}"
   parent {
     argument = "network_acl_id"
     type     = "aws_network_acl"
@@ -237,6 +237,32 @@ must_not_conflict "iam-policy-name" {
     type = "aws_iam_policy"
     id   = "arn:${split(":", found.arn)[1]}:iam::${found.account_id}:policy${new.path}${value}"
   }
+}
+
+# Policies
+
+must_be_policy "identity-policy" {
+  targets = [
+    "aws_iam_group_policy.policy",
+    "aws_iam_policy.policy",
+    "aws_iam_role.inline_policy.policy",
+    "aws_iam_role_policy.policy",
+    "aws_iam_user_policy.policy",
+  ]
+  severity = "warning"
+  use      = "identity"
+}
+
+must_be_policy "trust-policy" {
+  targets  = ["aws_iam_role.assume_role_policy"]
+  severity = "warning"
+  use      = "trust"
+}
+
+must_be_policy "bucket-policy" {
+  targets  = ["aws_s3_bucket_policy.policy"]
+  severity = "warning"
+  use      = "resource"
 }
 
 # Changes

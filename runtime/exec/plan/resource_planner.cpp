@@ -247,7 +247,8 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
   const bool changes_object = answer.action != Action::NoOp;
   if (changes_object) listeners_.pending.add(n);
   if (!is_no_op) triggers_.add_change(task);
-  listeners_.preflight.add(change, n, instance.config);
+  listeners_.preflight.add(change, n, instance.config,
+                           {&with_.interpreter, task.module, task.module->body().operand(info.inst, 0), task.row});
   if (changes_object && listeners_.actions != nullptr) listeners_.actions->planned(task, change);
   if (is_destroy(change.action)) records_.destroys.check_destroy(change, n);
   Value value = without_stale(with_open_echoes(instance.type.block, change.after), stale);

@@ -64,7 +64,9 @@ void Checker::check(Inspection& inspection, const BoundRule& rule) {
 
 void Checker::check_value(const Case& c) {
   Scope scope(c.inspection.subject, c.target.value);
-  if (!is_usable(c, scope, c.target.value) || !holds(c, scope, c.rule->when).value_or(false)) return;
+  const bool takes_unknown = c.rule->kind == Kind::MustBePolicy;
+  if ((!takes_unknown && !is_usable(c, scope, c.target.value)) || !holds(c, scope, c.rule->when).value_or(false))
+    return;
   switch (c.rule->kind) {
     case Kind::MustExist:
       return check_reference(c);
@@ -74,6 +76,8 @@ void Checker::check_value(const Case& c) {
       return check_conflicts(c);
     case Kind::MustBeWithin:
       return check_within(c);
+    case Kind::MustBePolicy:
+      return check_policy(c);
     case Kind::MustAllowDestroy:
       return check_protection(c, scope);
     case Kind::MustBeUnused:
@@ -85,6 +89,12 @@ void Checker::check_value(const Case& c) {
     case Kind::Manages:
       break;
   }
+}
+
+// A policy that is partly unknown has not passed. The apply need not check it, since AWS does that at once.
+void Checker::check_policy(const Case& c) const {
+  if (std::optional<Diagnostic> malformed = finding(c).malformed_policy()) return report(c, std::move(*malformed));
+  if (c.target.value.is_known()) record(c, Status::Passed);
 }
 
 // An update still holds its old value when it asks for the new one.

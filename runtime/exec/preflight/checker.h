@@ -110,6 +110,7 @@ class Checker {
   void report_blocked(const Case& c, Diagnostic d);
 
   void check_value(const Case& c);
+  void check_policy(const Case& c) const;
   bool is_freed_first(const Case& c, const runtime::InstanceChange& releaser);
   // False, with a verdict, if the expression that gave the result has failed or must wait.
   bool is_usable(const Case& c, const Scope& scope, const Value& result);

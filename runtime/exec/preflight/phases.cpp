@@ -7,6 +7,7 @@
 
 #include "ir/diagnostics/preflight.h"
 #include "runtime/exec/core/upstream_roots.h"
+#include "runtime/preflight/policy_documents.h"
 
 namespace pravo::preflight {
 
@@ -67,7 +68,8 @@ void PlanPhase::provider_configured(const std::string& name, const Value& config
     providers_.hold({index, false});
 }
 
-void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config) {
+void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config,
+                    const runtime::ValuePlace& place) {
   if (walk_.plan.mode == runtime::PlanMode::Destroy) return;
   if (!checker_ || change.action == runtime::Action::NoOp || !change.after.is_compound()) return;
   passes::Order& order = *walk_.context.order;
@@ -81,7 +83,9 @@ void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex nod
   if (rules.rules.empty()) return;
   const bool known = !unknown_providers_.contains(order.configs[index].name);
   if (known && held_.insert(index).second) providers_.hold({index, false});
-  inspections_.emplace(change.address, Inspection{nullptr, node, subject_of(rules, change, config),
+  Subject subject = subject_of(rules, change, config);
+  add_policy_documents(subject, place);
+  inspections_.emplace(change.address, Inspection{nullptr, node, std::move(subject),
                                                   known ? &providers_.running({index, false}) : nullptr, index});
 }
 

@@ -10,6 +10,7 @@
 
 #include "runtime/exec/preflight/checker.h"
 #include "runtime/exec/providers/provider_lifetimes.h"
+#include "runtime/interp/value_origin.h"
 #include "runtime/plan/planned_name.h"
 
 namespace pravo::preflight {
@@ -23,7 +24,8 @@ class PlanPhase {
 
   void provider_configured(const std::string& name, const Value& config);
   // Before the instance is finished: if a rule applies, the provider keeps running until finish().
-  void add(const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config);
+  void add(const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config,
+           const runtime::ValuePlace& place);
   // Once the plan has all its changes. Without `complete`, it only releases the providers.
   runtime::PreflightResults finish(bool complete);
 

@@ -132,7 +132,7 @@ class Instances(Checked):
 
     def test_equal_names(self):
         self.write("main.tf", 'variable "env" { default = "dev" }\n' + block(
-            'resource "aws_iam_role" "a"', "count = 2", "name = var.env", 'assume_role_policy = "{}"'))
+            'resource "aws_iam_role" "a"', "count = 2", "name = var.env", "assume_role_policy = uuid()"))
         self.finds("same-unique-name", "aws_iam_role.a[1]")
 
     def test_a_failure_in_an_installed_module_is_at_its_call(self):

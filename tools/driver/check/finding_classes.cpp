@@ -22,7 +22,7 @@ constexpr DiagnosticKind kFailures[] = {
     diag::LatentFault.kind,         diag::LikelySensitiveOutput.kind, diag::MisspeltArgument.kind,
     diag::MisspeltType.kind,        diag::PlanWouldFail.kind,         diag::ProviderRejects.kind,
     diag::RemoteOutputMissing.kind, diag::SameUniqueName.kind,        diag::SchemaMismatch.kind,
-    diag::UnknownWriteOnly.kind,
+    diag::UnknownWriteOnly.kind,    diag::ApplyWouldFail.kind,
 };
 
 constexpr DiagnosticKind kMistakes[] = {

@@ -7,6 +7,7 @@
 #include "ir/diagnostics/lower.h"
 #include "passes/analysis/secret_marker.h"
 #include "passes/unknowns/unknown_values.h"
+#include "runtime/partial/offline_rules.h"
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/plugins.h"
 #include "runtime/preflight/constant_duplicates.h"
@@ -47,25 +48,30 @@ class ValueCheck {
   }
 
   Outcome run(std::span<const ValueSet> sets, const PreflightSettings& rules) && {
+    offline_.emplace(rules, *c_.program, root_.schemas);
     for (const ValueSet& set : sets) {
       if (secrets_ != nullptr) set_secret_inputs(*secrets_, set.inputs, c_.sources);
       if (set.is_known) evaluate(set, rules);
     }
-    take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::keep_for_provider, this)), "");
+    take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::inspect, this)), "");
     if (!complete_) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
     return {std::move(findings_), std::move(obstacles_)};
   }
 
  private:
+  // The front end of a specification has evaluated all that is known.
+  bool is_only_for_rules() const { return c_.is_specification() && root_.providers == nullptr; }
+
   void evaluate(const ValueSet& set, const PreflightSettings& rules) {
     Diagnostics duplicates;
     const auto claim = preflight::duplicate_reporter(rules, *c_.program, c_.refactorings, root_.schemas, duplicates);
     const auto visit = [&](const runtime::EvaluatedInstance& instance) {
       if (claim && instance.info != nullptr) claim(instance);
-      keep_for_provider(instance);
+      inspect(instance);
     };
     const PartialEvaluation::Outcome outcome = evaluation_.with_values(root_inputs(set), set.workspace, visit);
     take(outcome, set.description);
+    if (is_only_for_rules()) return;
     for (const Diagnostic& d : duplicates.all()) findings_.add(diag::SameUniqueName.kind, d, set.description);
     if (set.is_chosen && c_.facts) {
       Diagnostics unknown;
@@ -78,11 +84,14 @@ class ValueCheck {
       findings_.confirm(i, c_.diags.all()[i], set.description);
   }
 
-  void keep_for_provider(const runtime::EvaluatedInstance& instance) {
+  void inspect(const runtime::EvaluatedInstance& instance) {
+    offline_->add(instance);
     if (providers_ != nullptr) instances_.push_back(instance);
   }
 
   void take(const PartialEvaluation::Outcome& outcome, const std::string& values) {
+    for (const Diagnostic& d : offline_->take_findings()) findings_.add(diag::ApplyWouldFail.kind, d, values);
+    if (is_only_for_rules()) return;
     complete_ = complete_ && outcome.complete;
     for (const Diagnostic& d : outcome.failures.all()) findings_.add(diag::PlanWouldFail.kind, d, values);
     for (const Diagnostic& d : outcome.mistakes.all()) findings_.add_misspelling(d, values);
@@ -105,6 +114,7 @@ class ValueCheck {
   provider::Registry* providers_;
   SourceFiles files_;
   PartialEvaluation evaluation_;
+  std::optional<preflight::OfflineRules> offline_;
   ValueFindings findings_;
   passes::SecretSources* secrets_;
   Diagnostics obstacles_;
@@ -136,9 +146,10 @@ void add_installed_providers(CheckedRoot& root) {
 void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOptions& options,
                        const PreflightSettings& rules) {
   const size_t before = compilation.diags.all().size();
-  // The front end of a specification has evaluated all that is known.
-  const bool evaluates = root.providers != nullptr ? !has_reference_cycle(compilation.diags)
-                                                   : compilation.is_terraform() && !compilation.diags.has_errors();
+  const bool has_work =
+      compilation.is_terraform() || preflight::OfflineRules(rules, *compilation.program, root.schemas).has_subjects();
+  const bool evaluates =
+      root.providers != nullptr ? !has_reference_cycle(compilation.diags) : has_work && !compilation.diags.has_errors();
   const std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
   for (const ValueSet& set : sets)
     if (set.is_guessed() && set.is_known && set.environment->unit.empty() && set.environment->open_variables.empty())

@@ -72,7 +72,7 @@ PreflightSettings load_rules(Compilation& compilation, const std::string& direct
 }  // namespace
 
 PreflightSettings load_preflight(Compilation& compilation, const std::string& directory) {
-  return load_rules(compilation, directory, settings::CataloguePart::Names, {});
+  return load_rules(compilation, directory, settings::CataloguePart::Static, {});
 }
 
 PreflightSettings load_preflight_for_run(Compilation& compilation, const std::string& directory) {
