@@ -10,6 +10,19 @@
 
 namespace pravo::driver::editor {
 
+namespace {
+
+// Most providers name a page after its type, without their prefix. Empty where the name cannot be derived.
+std::string documentation_page(std::string_view provider, std::string_view type) {
+  static const RE2 kIrregular(
+      R"(google_(.*_iam_.*|)"
+      R"((billing_subaccount|folder|organization|project|service_account|service_networking_peered|tags)(_.*)?))");
+  if (provider.ends_with("/postgresql")) return std::string(type);
+  return RE2::FullMatch(std::string(type), kIrregular) ? "" : std::string(type.substr(type.find('_') + 1));
+}
+
+}  // namespace
+
 std::string provider_description(const std::string& text, bool is_markdown) {
   if (is_markdown) return text;
   static const RE2 kKept(R"(((?s).*?)(\s*)(`[^`\n]+`|\[[\w .-]+\]\(https://[\w./#?=%-]+\))(\s*))");
@@ -35,9 +48,12 @@ std::string documentation_link(const std::string& root, const std::string& provi
   const char* section = mode == ResourceMode::Data        ? "data-sources"
                         : mode == ResourceMode::Ephemeral ? "ephemeral-resources"
                                                           : "resources";
-  return fmt::format("[Documentation](https://registry.terraform.io/providers/{}/{}/docs/{}/{}{})", name,
-                     locked ? fmt::format("{}", fmt::join(locked->segments, ".")) : "latest", section,
-                     type.substr(type.find('_') + 1), argument.empty() ? "" : fmt::format("#{}-1", argument));
+  const std::string page = documentation_page(name, type);
+  const std::string path =
+      page.empty() ? ""
+                   : fmt::format("/{}/{}{}", section, page, argument.empty() ? "" : fmt::format("#{}-1", argument));
+  return fmt::format("[Documentation](https://registry.terraform.io/providers/{}/{}/docs{})", name,
+                     locked ? fmt::format("{}", fmt::join(locked->segments, ".")) : "latest", path);
 }
 
 }  // namespace pravo::driver::editor
