@@ -1,6 +1,7 @@
 // Values that nothing marks, but that are used as secrets, such as a plain variable that becomes a `password`.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string_view>
@@ -31,6 +32,10 @@ class SecretUses {
   SecretUses(const Program& program, SchemaSource* schemas);
 
   bool empty() const { return uses_.empty(); }
+  // Whether the test holds for an instruction whose value, or a part of it, is used so.
+  bool any_of(llvm::function_ref<bool(const ModuleBody&, InstId)> test) const {
+    return std::ranges::any_of(uses_, [&](const auto& use) { return test(*use.first.first, use.first.second); });
+  }
   // With `mark_part` applied to the parts that are used so. A document that a secret is decoded from is marked only
   // `for_display`, so that its other parts stay public.
   Value mark(const ModuleBody& body, InstId id, Value value, bool for_display,

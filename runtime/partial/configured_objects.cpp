@@ -12,6 +12,12 @@ namespace pravo::runtime {
 
 namespace {
 
+std::optional<IndexedBody> indexed_body_of(const Program& program, const ResourceInfo& info) {
+  const std::optional<IndexedNames> index = IndexedNames::of(info.provider_address);
+  const IndexedKind kind = info.mode == ResourceMode::Data ? IndexedKind::Data : IndexedKind::Resource;
+  return index ? index->type(kind, program.text(info.type)) : std::nullopt;
+}
+
 // Nothing for secrets, and for objects, which providers complete.
 std::optional<Type> plain_argument_type(const Program& program, const ResourceInfo& info, const SchemaBlock* schema,
                                         std::string_view name) {
@@ -23,9 +29,7 @@ std::optional<Type> plain_argument_type(const Program& program, const ResourceIn
                           (type.is_dynamic() && program.text(info.type) == "terraform_data");
     return is_plain ? std::optional(type) : std::nullopt;
   }
-  const std::optional<IndexedNames> index = IndexedNames::of(info.provider_address);
-  const std::optional<IndexedBody> body =
-      index ? index->type(IndexedKind::Resource, program.text(info.type)) : std::nullopt;
+  const std::optional<IndexedBody> body = indexed_body_of(program, info);
   const std::optional<IndexedMember> member = body ? body->find(name) : std::nullopt;
   return member && !member->holds_secret() && !member->is_write_only() ? member->plain_type() : std::nullopt;
 }
@@ -52,8 +56,11 @@ ConfiguredObjects::Shape ConfiguredObjects::find_shape(const ModuleBody& body, c
   const TypeId declared = body.inst(info.inst).type;
   const Type whole = declared.valid() ? program_.type(declared) : Type();
   const bool is_typed = whole.kind() == TypeKind::Object;
-  if (info.mode != ResourceMode::Managed || body.inst(config).kind != OpKind::Object || (reads.escapes && !is_typed))
-    return {};
+  const bool keeps_arguments = info.mode == ResourceMode::Managed || (for_display_ && info.mode == ResourceMode::Data);
+  const bool lacks_names = reads.escapes && !is_typed;
+  const std::optional<IndexedBody> indexed =
+      lacks_names && for_display_ ? indexed_body_of(program_, info) : std::nullopt;
+  if (!keeps_arguments || body.inst(config).kind != OpKind::Object || (lacks_names && !indexed)) return {};
   const auto name_of = [&](InstId read) { return NameId(body.inst(read).payload); };
   std::map<std::string_view, Type> arguments;
   for (const NameId field : body.fields(config)) {
@@ -74,6 +81,10 @@ ConfiguredObjects::Shape ConfiguredObjects::find_shape(const ModuleBody& body, c
   else
     for (const InstId read : reads.attributes)
       attributes.emplace_back(Str(program_.text(name_of(read))), Value::unknown());
+  if (indexed) {
+    attributes.emplace_back(Str("id"), Value::unknown());
+    for (const IndexedMember& member : indexed->members()) attributes.emplace_back(Str(member.name), Value::unknown());
+  }
   for (const auto& [name, type] : arguments) attributes.emplace_back(Str(name), Value::unknown(type));
   Shape out{Value::object(std::move(attributes)), {}};
   for (const auto& [name, type] : arguments) out.arguments.push_back(out.unknown.keys().find(name));

@@ -17,6 +17,9 @@ class ConfiguredObjects {
   // `schemas` may be null.
   ConfiguredObjects(const Program& program, SchemaSource* schemas) : program_(program), schemas_(schemas) {}
 
+  // For values that are only shown: a data source has its arguments too, and the index completes a whole object.
+  void widen_for_display() { for_display_ = true; }
+
   // Whether anything may read an argument that of() knows.
   bool has_readers(const ModuleBody& body, uint32_t resource) { return !shape(body, resource).arguments.empty(); }
   // Only if it has readers. Without a schema, the object has just the attributes that its module reads.
@@ -33,6 +36,7 @@ class ConfiguredObjects {
 
   const Program& program_;
   SchemaSource* schemas_;
+  bool for_display_ = false;
   std::unordered_map<const ModuleBody*, std::vector<Shape>> shapes_;
 };
 

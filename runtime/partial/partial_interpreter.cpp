@@ -12,6 +12,13 @@ constexpr uint64_t kPartialStepsPerInstruction = 50;
 constexpr uint64_t kStepsPerSlot = 10;
 constexpr uint64_t kSlotsPerInstance = 20;
 
+Value remote_state_object(const Value& config, Value outputs) {
+  std::vector<std::pair<Str, Value>> attributes{{Str("outputs"), std::move(outputs)}};
+  for (const char* name : {"backend", "config", "defaults", "workspace"})
+    attributes.emplace_back(Str(name), Value::unknown());
+  return Value::object(std::move(attributes)).with_marks(config.marks());
+}
+
 }  // namespace
 
 PartialInterpreter::PartialInterpreter(PartialRoot& root, InterpreterOptions options)
@@ -56,8 +63,13 @@ void PartialInterpreter::pay_for_rows(ModuleInstance& module, InstId expand, Dom
   has_skipped_ = true;
 }
 
+bool PartialInterpreter::reads_state(const ResourceInfo& info) const {
+  return root_.read_state && interpreter_.program().text(info.type) == "terraform_remote_state";
+}
+
 bool PartialInterpreter::needs_config(const ModuleInstance& module, uint32_t resource) {
-  return knows_arguments_ && root_.objects.has_readers(module.body(), resource);
+  return knows_arguments_ &&
+         (reads_state(module.body().resources[resource]) || root_.objects.has_readers(module.body(), resource));
 }
 
 EffectResult PartialInterpreter::instance(ModuleInstance& module, uint32_t resource, uint32_t row) {
@@ -65,7 +77,10 @@ EffectResult PartialInterpreter::instance(ModuleInstance& module, uint32_t resou
   const InstId id = body.resources[resource].inst;
   if (needs_config(module, resource))
     if (const Value* config = interpreter_.computed(module, body.operand(id, 0), row))
-      return {EffectResult::State::Ready, root_.objects.of(body, resource, *config), 0};
+      return {EffectResult::State::Ready,
+              reads_state(body.resources[resource]) ? remote_state_object(*config, root_.read_state(*config))
+                                                    : root_.objects.of(body, resource, *config),
+              0};
   const TypeId type = body.inst(id).type;
   return {EffectResult::State::Ready,
           type.valid() ? Value::unknown(interpreter_.program().type(type)) : Value::unknown(), 0};

@@ -21,6 +21,8 @@ struct PartialRoot {
   std::string directory;
   ValueMarker marker;           // see InterpreterOptions::mark_value
   bool knows_arguments = true;  // false: objects are wholly unknown
+  // Gives the outputs for the configuration of a `terraform_remote_state`, or an unknown value. May be empty.
+  std::function<Value(const Value&)> read_state;
 };
 
 // One at a time for each root.
@@ -35,6 +37,7 @@ class PartialInterpreter final : private EffectSource {
  private:
   InterpreterOptions completed(InterpreterOptions options);
   void pay_for_rows(ModuleInstance& module, InstId expand, Domain& domain);
+  bool reads_state(const ResourceInfo& info) const;
 
   bool needs_config(const ModuleInstance& module, uint32_t resource) override;
   EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t row) override;

@@ -58,7 +58,88 @@ class Values(Hovered):
         self.edit(NODES + 'module "m" { source = "./absent" }\nlocals { a = var.absent }\n',
                   ENVIRONMENTS | {"test.tfvars": "size = "})
         self.assertEqual(self.hints(), ["dev 1, test ?, prod 3"])
-        self.assertIn("test: not evaluated, since its inputs are not known", self.values("size"))
+        self.assertIn("test: unknown, waits for `var.size`", self.values("size"))
+
+    def test_an_unfinished_line_takes_away_only_what_it_affects(self):
+        text = NODES + block("locals", "twice = var.size * 2", "next = local.typed")
+        self.edit(text, ENVIRONMENTS)
+        wanted = self.values("twice")
+        for typed in 'output "x" { value = [var.size, "a"] }', 'locals {\n  typed = merge({ a = "b" }, {})\n}':
+            for length in range(len(typed)):
+                self.client.change(self.name, text + typed[:length])
+                self.assertEqual(self.values("twice"), wanted, typed[:length])
+                self.assertEqual(self.hints(), ["dev 1, test 1, prod 3"], typed[:length])
+        self.client.change(self.name, text + block("locals", "typed = [1, , 3]"))
+        self.assertEqual(self.values("next"), ["dev, test, prod: unknown"])
+
+    def test_an_open_bracket_leaves_the_next_line(self):
+        self.edit(block("locals", "a = upper(", 'next = "two"'), {})
+        self.assertEqual(self.values("next"), ['Value: `"two"`'])
+
+    def test_an_unfinished_use_of_a_secret_reveals_nothing(self):
+        text = 'variable "seed" {}\n' + block(
+            'resource "aws_db_instance" "d"', "password = %s") + block("locals", "x = %s")
+        self.edit(text % ("local.x", "var.seed"), {"terraform.tfvars": f'seed = "{CANARY}"'})
+        for typed in "trimspace(var.seed", "var.seed x", '"${var.seed', "var.seed.", "[var.seed":
+            for parts in (typed, "1"), ("local.x", typed):
+                self.client.change(self.name, text % parts)
+                self.assert_no_canary(self.name)
+
+    def test_a_variable_file_does_not_tell_the_state(self):
+        self.name = "app/main.tf"
+        self.edit(block('data "terraform_remote_state" "r"', 'backend = "s3"', 'workspace = "default"',
+                        'config = { bucket = "b", key = "net" }') +
+                  block("locals", "got = data.terraform_remote_state.r.outputs.n"),
+                  {"net/main.tf": block("terraform", block('backend "s3"', 'bucket = "b"', 'key = "net"')) +
+                   'variable "n" { default = 1 }\noutput "n" { value = var.n }\n', "net/prod.tfvars": "n = 3"})
+        self.assertIn("unknown", self.values("got")[0])
+        self.client.replace(self.name, "default", "prod")
+        self.assertRegex(self.hover("got"), r"(?s)`3`.*`net \(prod\)`")
+
+    def test_guessed_environments_are_labelled(self):
+        self.edit(block("locals", "here = { dev = 1, prod = 3 }[terraform.workspace]"), {})
+        self.assertEqual(self.values("here")[:2], ["dev: `1`", "prod: `3`"])
+        self.assertIn("are guessed", self.hover("here"))
+        self.client.change(self.name, block("locals", "here = lookup({ prod = 3 }, terraform.workspace, 1)"))
+        self.assertIn("other workspaces: not evaluated", self.values("here")[1])
+
+    def test_production_is_among_many_callers(self):
+        callers = {f"{name}/main.tf": block('module "m"', 'source = "../m"', f"size = {len(name)}")
+                   for name in [*"abcdefghijklo", "prod"]}
+        self.start(callers | {"m/main.tf": NODES + 'variable "size" {}\n'}).open("m/main.tf")
+        self.assertIn("prod in `module.m`: `4`", self.values("size", "m/main.tf")[1])
+        self.assertIn("prod 4", self.hints("m/main.tf")[0])
+
+    def test_arguments_and_outputs_before_init(self):
+        self.edit(block('data "aws_iam_role" "d"', 'name = "old"') +
+                  block('resource "aws_iam_role" "r"', 'name = "new"') +
+                  block('module "far"', 'source = "a/b/c"') + block('output "whole"', "value = aws_iam_role.r") +
+                  block("locals", 'both = "${data.aws_iam_role.d.name}-${aws_iam_role.r.name}"', "x = module.far.out") +
+                  'resource "postgresql_role" "p" {}\nresource "google_project_iam_member" "g" {}\n', {})
+        self.assertIn('"old-new"', self.hover("both"))
+        self.assertIn("not installed", self.hover("far.o|ut"))
+        self.assertIn("/resources/postgresql_role)", self.hover("postgresql_role"))
+        self.assertIn("/latest/docs)", self.hover("google_project"))
+
+    def test_the_outputs_of_another_root(self):
+        self.name = "app/main.tf"
+        files = {"net/main.tf": block("terraform", 'backend "s3" {}') + 'variable "n" {}\n' +
+                 block('output "cidr"', 'value = "10.${var.n}.0.0/16"') +
+                 block('output "marked"', f'value = "{CANARY}"', "sensitive = true") +
+                 block('output "password"', f'value = "{CANARY}"')}
+        for stage, n in STAGES.items():
+            files |= {f"net/{stage}.tfvars": f"n = {n}", f"net/{stage}.tfbackend": f'bucket = "b"\nkey = "{stage}/net"'}
+        self.edit(block('data "terraform_remote_state" "r"', 'backend = "s3"',
+                        'config = { bucket = "b", key = "prod/net" }') +
+                  block("locals", "all = data.terraform_remote_state.r.outputs",
+                        "half = cidrsubnet(local.all.cidr, 1, 1)", "loud = upper(local.all.marked)"), files)
+        self.assertIn('"10.3.128.0/17"', self.hover("half"))
+        self.assertIn("An output of the root `net`", self.hover("all.c|idr"))
+        offered = self.client.ask("completion", self.name, "all.|cidr")["items"]
+        self.assertCountEqual([item["label"] for item in offered], ["cidr", "marked", "password"])
+        self.assert_no_canary(self.name)
+        self.client.replace(self.name, "prod/net", "qa/net")
+        self.assertIn("unknown", self.hover("half"))
 
     def test_an_encrypted_file_is_not_replaced_by_defaults(self):
         self.edit('variable "a" { default = 1 }\nlocals { unused = var.a }\n', {"terraform.tfvars": "\0GITCRYPT\0a"})
@@ -165,7 +246,8 @@ class Values(Hovered):
         self.assertIn('"db"', self.hover("mixed.h|ost"))
         self.assertIn("withheld", self.hover("of_0"))
         self.client.replace(self.name, "ephemeral = true", "ephemeral = tr")
-        self.assertEqual(self.values("of_0"), ["Value: not evaluated, since the root has errors"])
+        self.assertIn("not evaluated", self.values("of_0")[0])
+        self.assert_no_canary(self.name)
 
     def test_secret_parts(self):
         self.edit(

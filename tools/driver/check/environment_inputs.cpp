@@ -10,6 +10,7 @@
 #include "ir/diagnostics/load.h"
 #include "ir/value/convert.h"
 #include "tools/driver/check/partial_checkout.h"
+#include "tools/driver/check/unfinished_code.h"
 #include "tools/driver/repository/discovery.h"
 #include "tools/driver/repository/unit_inputs.h"
 
@@ -81,9 +82,9 @@ std::string describe_environment(const RootEnvironment& environment) {
   return fmt::format("{}", fmt::join(parts, " and "));
 }
 
-std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const RootOptions& options,
-                                                        const RootEnvironment& environment,
-                                                        std::span<const SourceRange> ranges) {
+std::optional<EnvironmentInputs> read_environment_inputs(Compilation& c, const RootOptions& options,
+                                                         const RootEnvironment& environment,
+                                                         std::span<const SourceRange> ranges) {
   Diagnostics found;
   std::vector<frontend::VarArgument> arguments;
   for (size_t i = 0; i < environment.var_files.size(); ++i) {
@@ -99,12 +100,13 @@ std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const Ro
   for (const std::string& assignment : environment.variables) arguments.push_back({false, assignment});
   std::ranges::remove_copy_if(options.variables, std::back_inserter(arguments), &frontend::VarArgument::is_file);
   frontend::Inputs inputs = c.configuration->read_inputs(arguments, nullptr, found);
-  const bool usable = !found.has_errors();
+  const bool has_errors = found.has_errors();
+  const bool usable = !has_errors || forget_unfinished_inputs(c, found, inputs);
   relax_encrypted_files(found);
   for (const Diagnostic& d : found.all()) report_input_fault(c, options, environment, d);
   if (!usable) return std::nullopt;
   add_further_inputs(c, environment, inputs);
-  return inputs;
+  return EnvironmentInputs{std::move(inputs), has_errors};
 }
 
 }  // namespace pravo::driver

@@ -13,10 +13,15 @@ namespace pravo::driver {
 // Continues "with ..." in a message.
 std::string describe_environment(const RootEnvironment& environment);
 
-// Nothing if its files have errors, which are only warnings for a guess. `ranges` has the place of each of its
-// `var_files`, or is empty.
-std::optional<frontend::Inputs> read_environment_inputs(Compilation& compilation, const RootOptions& options,
-                                                        const RootEnvironment& environment,
-                                                        std::span<const SourceRange> ranges);
+struct EnvironmentInputs {
+  frontend::Inputs values;
+  bool has_errors = false;  // the values that they may affect are unknown
+};
+
+// Nothing if a file cannot be read. The errors of a guess are reported as warnings. `ranges` has the place of each of
+// its `var_files`, or is empty.
+std::optional<EnvironmentInputs> read_environment_inputs(Compilation& compilation, const RootOptions& options,
+                                                         const RootEnvironment& environment,
+                                                         std::span<const SourceRange> ranges);
 
 }  // namespace pravo::driver

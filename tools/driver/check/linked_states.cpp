@@ -28,14 +28,6 @@ ExportedSecret as_read(ExportedSecret secret, const StateUse& read, const StateS
   return secret;
 }
 
-// A finding must be right, so it takes evidence for one root and for no other.
-std::optional<size_t> only_writer(const std::vector<repository::StateLink>& links, const std::vector<size_t>& owners) {
-  std::set<size_t> found;
-  for (const repository::StateLink& link : links)
-    if (link.evidence != repository::Evidence::Possible) found.insert(owners[link.writer]);
-  return found.size() == 1 ? std::optional(*found.begin()) : std::nullopt;
-}
-
 // For each declared root that has the state of an earlier one, the message.
 std::map<size_t, std::string> find_shared_states(const std::vector<StateSummary>& roots) {
   std::map<size_t, std::string> out;

@@ -51,7 +51,7 @@ class ValueCheck {
     offline_.emplace(rules, *c_.program, root_.schemas);
     for (const ValueSet& set : sets) {
       if (secrets_ != nullptr) set_secret_inputs(*secrets_, set.inputs, c_.sources);
-      if (set.is_known) evaluate(set, rules);
+      if (set.is_known && !set.has_errors) evaluate(set, rules);
     }
     take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::inspect, this)), "");
     if (!complete_) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
@@ -152,7 +152,8 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
       root.providers != nullptr ? !has_reference_cycle(compilation.diags) : has_work && !compilation.diags.has_errors();
   const std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
   for (const ValueSet& set : sets)
-    if (set.is_guessed() && set.is_known && set.environment->unit.empty() && set.environment->open_variables.empty())
+    if (set.is_guessed() && set.is_known && !set.has_errors && set.environment->unit.empty() &&
+        set.environment->open_variables.empty())
       root.guesses.push_back(*set.environment);
   if (evaluates) {
     auto [findings, obstacles] = ValueCheck(root, compilation, root.providers.get(), nullptr).run(sets, rules);

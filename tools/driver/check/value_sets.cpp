@@ -130,13 +130,14 @@ ValueSet unread_set(const RootEnvironment& environment) {
 ValueSet read_set(Compilation& c, const RootOptions& options, const RootEnvironment& environment,
                   std::span<const SourceRange> ranges = {}) {
   ValueSet set = unread_set(environment);
-  std::optional<frontend::Inputs> inputs = read_environment_inputs(c, options, environment, ranges);
+  std::optional<EnvironmentInputs> inputs = read_environment_inputs(c, options, environment, ranges);
   if (!inputs) return set;
-  set.values = values_or_unknowns(c, *inputs, environment.is_guessed && lacks_plain_value(c, *inputs));
+  set.inputs = std::move(inputs->values);
+  set.values = values_or_unknowns(c, set.inputs, environment.is_guessed && lacks_plain_value(c, set.inputs));
   set.workspace = environment.is_guessed ? environment.workspace : environment.fixed_workspace();
   set.complete = !environment.is_guessed;
   set.is_chosen = set.is_known = true;
-  set.inputs = std::move(*inputs);
+  set.has_errors = inputs->has_errors;
   return set;
 }
 
@@ -270,7 +271,8 @@ void report_lacking_values(Compilation& c, const std::vector<ValueSet>& sets) {
     });
     if (setter == sets.end() || !needs_value_from_file(root, variable)) continue;
     for (const ValueSet& set : sets) {
-      if (!set.is_known || set.inputs.contains(variable.name) || !set.environment->unit.empty()) continue;
+      if (!set.is_known || set.has_errors || set.inputs.contains(variable.name) || !set.environment->unit.empty())
+        continue;
       auto warning = c.diags.emit(variable.range, diag::EnvironmentLacksValue, set.name(),
                                   address_of(*c.program, NameKind::Variable, variable.name), setter->name());
       if (set.is_guessed())

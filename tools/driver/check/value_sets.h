@@ -20,6 +20,7 @@ struct ValueSet {
   frontend::Inputs inputs{};         // that `values` come from
   bool is_known = true;              // false: it has only a name
   std::optional<RootEnvironment> environment{};
+  bool has_errors = false;  // in its files; only the editor evaluates the rest
 
   // Short; empty unless it is one of several environments.
   std::string name() const;
@@ -34,7 +35,8 @@ const Value* declared_default(const ModuleBody& root, const VariableInfo& variab
 // Whether the automatic variable files count only as a part of the listed environments.
 bool has_only_environments(Compilation& compilation, const RootOptions& options);
 
-// After check_preflight(), which loads `pravoc.hcl`. An environment whose files have errors is reported, and not known.
+// After check_preflight(), which loads `pravoc.hcl`. An environment whose files cannot be read is reported, and not
+// known.
 std::vector<ValueSet> read_value_sets(Compilation& compilation, const RootOptions& options, bool library);
 
 }  // namespace pravo::driver

@@ -141,6 +141,9 @@ std::string values_markdown(const ValueTable& table, ValueSyntax syntax) {
   for (const size_t i : shown) paragraphs.push_back(group_markdown(groups[i], syntax));
   if (!table.is_complete || shown.size() < groups.size())
     paragraphs.emplace_back("Further instances or environments are not shown.");
+  if (!table.linked_roots.empty())
+    paragraphs.push_back(fmt::format("Outputs are computed from the code of {}; the state may be older.",
+                                     some_spans({table.linked_roots.begin(), table.linked_roots.end()})));
   if (table.is_guessed)
     paragraphs.emplace_back("The environments are guessed, so a run may differ. Declare them in `pravoc.hcl`.");
   return llvm::join(paragraphs, "\n\n");
@@ -150,10 +153,12 @@ std::string counts_label(const ValueTable& table) {
   constexpr size_t kMostNamed = 4;
   Texts labels;
   Texts counts;
+  std::vector<bool> is_repeated;
   for (auto first = table.rows.begin(), last = first; first != table.rows.end(); first = last) {
     last = std::find_if(first, table.rows.end(),
                         [&](const ValueRow& row) { return row.environment != first->environment; });
     const std::string count = count_text({first, last});
+    is_repeated.push_back(llvm::is_contained(counts, count));
     add_text(counts, count);
     labels.push_back(first->environment.empty() ? count : fmt::format("{} {}", first->environment, count));
   }
@@ -161,6 +166,9 @@ std::string counts_label(const ValueTable& table) {
   if (counts.size() == 1 && table.is_complete && (labels == counts || labels.size() > kMostNamed))
     return counts[0] + (counts[0] == "1" ? " instance" : " instances");
   const bool is_cut = labels.size() > kMostNamed || !table.is_complete;
+  // An environment that differs from the others is the one to name.
+  for (size_t i = labels.size(); i-- > 0 && labels.size() > kMostNamed;)
+    if (is_repeated[i]) labels.erase(labels.begin() + static_cast<ptrdiff_t>(i));
   labels.resize(std::min(labels.size(), kMostNamed));
   return llvm::join(labels, ", ") + (is_cut ? ", ..." : "");
 }

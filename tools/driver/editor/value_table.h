@@ -25,7 +25,8 @@ struct ValueRow {
 struct ValueTable {
   std::vector<ValueRow> rows;
   bool is_complete = true;
-  bool is_guessed = false;  // an environment is not declared
+  bool is_guessed = false;               // an environment is not declared
+  std::set<std::string> linked_roots{};  // whose outputs were evaluated
 };
 
 std::string values_markdown(const ValueTable& table, ValueSyntax syntax);

@@ -82,6 +82,13 @@ std::vector<StateLink> StateWriters::resolve(const StateAddress& read) const {
   return out;
 }
 
+std::optional<size_t> only_writer(const std::vector<StateLink>& links, const std::vector<size_t>& owners) {
+  std::set<size_t> found;
+  for (const StateLink& link : links)
+    if (link.evidence != Evidence::Possible) found.insert(owners[link.writer]);
+  return found.size() == 1 ? std::optional(*found.begin()) : std::nullopt;
+}
+
 std::string shared_state_text(const std::string& a, const std::string& b) {
   return fmt::format("`{}` and `{}` have the same state, so each would destroy the objects of the other", a, b);
 }

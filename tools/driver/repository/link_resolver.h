@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "tools/driver/repository/state_address.h"
@@ -37,6 +38,9 @@ class StateWriters {
   std::vector<StateAddress> written_;
   std::map<std::string, std::vector<size_t>> by_key_;
 };
+
+// The owner for which there is evidence, if there is none for any other. `owners` has one entry for each writer.
+std::optional<size_t> only_writer(const std::vector<StateLink>& links, const std::vector<size_t>& owners);
 
 // The message for two roots with one state.
 std::string shared_state_text(const std::string& a, const std::string& b);

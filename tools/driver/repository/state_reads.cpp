@@ -11,8 +11,6 @@
 
 namespace pravo::repository {
 
-namespace {
-
 StateAddress state_of_reader(const Shape& data, const std::string& directory) {
   const Shape backend = data.at("backend");
   // `#RemoteOutputs` can name a local state by its path alone.
@@ -21,8 +19,6 @@ StateAddress state_of_reader(const Shape& data, const std::string& directory) {
   if (backend.exact() == nullptr) return {};
   return address_of_reader({*backend.exact(), data.at("config"), directory}, data.at("workspace"));
 }
-
-}  // namespace
 
 bool is_state_reader(std::string_view type) {
   return type == "terraform_remote_state" || type == "remote_outputs" || type == "tfe_outputs";

@@ -17,6 +17,9 @@ struct StateRead {
   InstId inst{};        // of the block; invalid if it is only suspected
 };
 
+// `data` is the configuration of the block, and `directory` that of its root.
+StateAddress state_of_reader(const Shape& data, const std::string& directory);
+
 bool is_state_reader(std::string_view type);
 // By `terraform_remote_state`, `tfe_outputs` and `#RemoteOutputs`, in all modules.
 std::vector<StateRead> read_states(ProgramShapes& shapes);

@@ -9,8 +9,8 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/load.h"
-#include "ir/diagnostics/runtime.h"
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/check/unfinished_code.h"
 #include "tools/driver/check/value_check.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/preflight.h"
@@ -21,7 +21,10 @@ namespace pravo::driver {
 
 namespace {
 
-constexpr size_t kMaxSnapshots = 4;
+// Beyond the first few, snapshots are kept while their sources are small.
+constexpr size_t kAlwaysKeptSnapshots = 4;
+constexpr size_t kMaxSnapshots = 16;
+constexpr size_t kMaxSnapshotBytes = size_t{2} << 20;
 
 size_t disk_stamp(const FileAccesses& inputs) {
   llvm::hash_code stamp = 0;
@@ -41,15 +44,12 @@ bool loses_code(const Diagnostic& d) {
 
 std::shared_ptr<const std::vector<ValueSet>> usable_value_sets(CheckedRoot& root, const RootOptions& options) {
   Compilation& c = *root.compilation;
-  const auto is_in_input = [&](const Diagnostic& d) {
-    // A full check makes the first a warning, and adds the second.
-    return (d.kind == diag::FileNotText.kind ||
-            (d.severity == Severity::Error && d.kind != diag::ValidationFailed.kind)) &&
-           (!d.range.valid() || c.sources.secret(d.range.file));
-  };
-  if (!c.program || !c.is_terraform() || has_reference_cycle(c.diags) ||
-      std::ranges::any_of(c.diags.all(), is_in_input))
-    return nullptr;
+  if (!c.program || !c.is_terraform() || has_reference_cycle(c.diags)) return nullptr;
+  if (!c.diags.empty() && !has_only_environments(c, options)) {
+    Diagnostics found;
+    c.inputs = c.configuration->read_inputs({}, nullptr, found);
+    if (!forget_unfinished_inputs(c, found, c.inputs)) return nullptr;
+  }
   Diagnostics findings = std::exchange(c.diags, {});
   load_preflight(c, options.directory);
   auto sets = std::make_shared<const std::vector<ValueSet>>(read_value_sets(c, options, root.library));
@@ -113,12 +113,17 @@ std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, 
   options.keep_syntax = true;
   options.whole_root = false;
   const std::shared_ptr<CheckedRoot> checked = load_root(options);
-  const bool is_loaded = std::ranges::none_of(checked->compilation->diags.all(), loses_code);
+  std::vector<Diagnostic> losses;
+  std::ranges::copy_if(checked->compilation->diags.all(), std::back_inserter(losses), loses_code);
+  const auto unfinished = find_unfinished_code(checked->compilation->sources, losses);
   (with_findings ? check_loaded_root : lower_loaded_root)(*checked, options);
 
   auto snapshot = std::make_shared<Snapshot>();
   snapshot->has_findings = with_findings;
-  if (is_loaded) snapshot->value_sets = usable_value_sets(*checked, options);
+  if (unfinished) {
+    snapshot->unfinished = *unfinished;
+    snapshot->value_sets = usable_value_sets(*checked, options);
+  }
   snapshot->root = editor_path(root);
   snapshot->compilation = std::shared_ptr<Compilation>(checked, checked->compilation.get());
   const Compilation& compilation = *snapshot->compilation;
@@ -129,7 +134,12 @@ std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, 
 
   entries_.remove_if([&](const Entry& entry) { return entry.root == root; });
   entries_.push_front({root, snapshot, files.accesses(), disk_stamp(files.accesses())});
-  if (entries_.size() > kMaxSnapshots) entries_.pop_back();
+  size_t count = 0;
+  size_t bytes = 0;
+  entries_.remove_if([&](const Entry& entry) {
+    bytes += incremental::source_bytes(*entry.snapshot->compilation);
+    return ++count > kAlwaysKeptSnapshots && (count > kMaxSnapshots || bytes > kMaxSnapshotBytes);
+  });
   return snapshot;
 }
 

@@ -28,6 +28,7 @@ struct Snapshot {
   std::vector<std::string> paths;                           // by FileId; empty for a source that is no file
   mutable std::any query_cache;                             // what queries derive from the compilation
   std::shared_ptr<const std::vector<ValueSet>> value_sets;  // null if errors keep it from being evaluated
+  std::vector<SourceRange> unfinished;                      // code with errors, whose values are unknown
   bool has_findings = false;                                // with their fixes
   bool is_outdated = false;
 

@@ -174,10 +174,24 @@ std::string link_at(Project& project, const Occurrence& at) {
                             is_argument ? at.member.name : "");
 }
 
+bool is_uninstalled_output(const Shape& owner) { return owner.kind == Kind::Instance && owner.module == nullptr; }
+
+std::string remote_output_text(const Project& project, const Module& writer, const std::string& name) {
+  const std::string root = code_span(project.relative(writer.directory));
+  if (writer.find(Declared::Output, name) == nullptr) return fmt::format("The root {} has no such output.", root);
+  std::string text = fmt::format("An output of the root {}.", root);
+  if (const auto description = writer.literal(Declared::Output, name, "description"))
+    add_paragraph(text, plain_text(description->text));
+  return text;
+}
+
 std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
   const Member& member = occurrence.member;
   const Declared kind = member.symbol.kind;
-  if (member.symbol.declarations() == nullptr && kind != Declared::None && kind != Declared::Binding) return "";
+  const bool is_declared_elsewhere = kind == Declared::RemoteOutput || is_uninstalled_output(occurrence.owner);
+  if (member.symbol.declarations() == nullptr && kind != Declared::None && kind != Declared::Binding &&
+      !is_declared_elsewhere)
+    return "";
   std::string title;
   std::string text;
   if (occurrence.role == Role::Function) {
@@ -277,6 +291,10 @@ std::string documentation(Resolver& resolver, const Shape& owner, const Member& 
     add_paragraph(text, provider_description(member.nested->block.description, member.nested->block.markdown));
   } else if (member.symbol.declarations() != nullptr) {
     text = declaration_text(resolver, member);
+  } else if (const Module* writer = resolver.state_writer(owner)) {
+    text = remote_output_text(resolver.project(), *writer, member.name);
+  } else if (is_uninstalled_output(owner)) {
+    text = "An output of a module that is not installed. Run `pravoc init`.";
   } else if (member.shape.kind == Kind::Declarations && !member.shape.prefix.empty()) {
     if (const SchemaBlock* block = resolver.resource(owner.module, member.shape.declared, member.name, "").block) {
       text = member.shape.declared == Declared::Data ? "A data source" : "A resource type";

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 #include <llvm/ADT/DenseMap.h>
+#include <re2/re2.h>
 
 #include "ir/program/object_reads.h"
 #include "ir/program/walk.h"
@@ -16,6 +17,7 @@
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/editor/known_schemas.h"
+#include "tools/driver/editor/terraform/linked_roots.h"
 #include "tools/driver/editor/terraform/root_values.h"
 
 namespace pravo::driver::editor::terraform {
@@ -23,7 +25,8 @@ namespace pravo::driver::editor::terraform {
 namespace {
 
 // Each root costs a compilation, and each chain of calls a substitution.
-constexpr size_t kMaxRoots = 4;
+constexpr size_t kMaxRoots = 12;
+constexpr size_t kMaxRootsWhileTyping = 4;
 constexpr size_t kMaxCallChains = 64;
 constexpr size_t kMaxOrigins = 8;
 
@@ -166,10 +169,11 @@ class Facts::Root {
                explainer->sources(chain, value.module, value.inst, passes::Demand::anywhere(), mark, kMaxOrigins);
   }
 
+  const RootValues& values() { return values_ ? *values_ : values_.emplace(*snapshot, schemas.get()); }
+
   const Snapshot* snapshot;
   std::unique_ptr<SchemaSource> schemas;
   std::optional<passes::Explainer> explainer;
-  std::optional<RootValues> values;
 
  private:
   using SourcesKey = std::tuple<passes::ContextId, uint32_t, uint32_t, MarkSet>;
@@ -189,13 +193,17 @@ class Facts::Root {
     }
   }
 
+  std::optional<RootValues> values_;
   llvm::DenseMap<Key, Found> by_range_;
   std::map<uint32_t, std::vector<passes::ContextId>> chains_;
   std::map<SourcesKey, std::vector<passes::SecretSource>> sources_;
 };
 
 Facts::Facts(Project& project, std::string path, Freshness freshness)
-    : project_(project), path_(std::move(path)), freshness_(freshness) {}
+    : project_(project),
+      path_(std::move(path)),
+      freshness_(freshness),
+      links_(std::make_unique<LinkedRoots>(project.workspace())) {}
 Facts::~Facts() = default;
 
 const std::vector<std::string>& Facts::directories() {
@@ -206,8 +214,16 @@ const std::vector<std::string>& Facts::directories() {
   const auto own = std::ranges::min_element(
       owner.files, {}, [&](const auto& file) { return std::ranges::count(owner.links, file->path); });
   if (own != owner.files.end()) *directories_ = project_.workspace().roots_of((*own)->path);
-  has_more_roots_ = directories_->size() > kMaxRoots;
-  if (has_more_roots_) directories_->resize(kMaxRoots);
+  const size_t limit = freshness_ == Freshness::Current ? kMaxRoots : kMaxRootsWhileTyping;
+  has_more_roots_ = directories_->size() > limit;
+  if (!has_more_roots_) return *directories_;
+  // Production matters most, and comes late in the alphabet.
+  static const RE2 kProduction("(^|[^a-z])(prd|prod|production)([^a-z]|$)");
+  std::stable_partition(directories_->begin(), directories_->end(), [&](const std::string& path) {
+    return RE2::PartialMatch(project_.relative(path), kProduction);
+  });
+  directories_->resize(limit);
+  std::ranges::sort(*directories_);
   return *directories_;
 }
 
@@ -323,6 +339,18 @@ std::vector<ValueTable> Facts::counts(const Document& document, std::span<const 
   return evaluate(document, headers, "", expansion_of_block);
 }
 
+const Module* Facts::state_writer(const Document& document, Span header) {
+  const auto [at, is_new] = writers_.try_emplace({&document, header.begin});
+  Root* first = !is_new || directories().empty() ? nullptr : root(0);
+  const std::optional<Found> found = first != nullptr ? find(*first, document, header) : std::nullopt;
+  if (const ResourceInfo* reader =
+          found ? held_objects(first->program().body(found->module), found->inst).resource : nullptr)
+    if (const std::string writer = first->values().writer_of(found->module, reader->inst, project_, *links_);
+        !writer.empty())
+      at->second = &project_.module(writer);
+  return at->second;
+}
+
 std::vector<ValueTable> Facts::evaluate(const Document& document, std::span<const Span> spans, std::string_view name,
                                         InstId (*subject)(const ModuleBody&, InstId)) {
   std::vector<ValueTable> out(spans.size());
@@ -342,8 +370,8 @@ std::vector<ValueTable> Facts::evaluate(const Document& document, std::span<cons
           out[n].is_complete &= !has_more_roots_;
         }
     if (questions.empty()) continue;
-    if (!compiled->values) compiled->values.emplace(*compiled->snapshot, compiled->schemas.get());
-    compiled->values->answer(questions, directories().size() > 1 ? project_.relative(directories()[i]) : "", project_);
+    compiled->values().answer(questions, directories().size() > 1 ? project_.relative(directories()[i]) : "", project_,
+                              freshness_ == Freshness::Current ? links_.get() : nullptr);
   }
   return out;
 }

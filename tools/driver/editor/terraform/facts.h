@@ -20,6 +20,8 @@
 
 namespace pravo::driver::editor::terraform {
 
+class LinkedRoots;
+
 struct ValueMarks {
   MarkSet whole = MarkSet::None;
   MarkSet anywhere = MarkSet::None;
@@ -53,6 +55,8 @@ class Facts {
   ValueTable values(const Document& document, Span span, std::string_view name);
   // The numbers of instances, for each header of a block.
   std::vector<ValueTable> counts(const Document& document, std::span<const Span> headers);
+  // The root whose state the `terraform_remote_state` with this header reads; null if it is not known.
+  const Module* state_writer(const Document& document, Span header);
 
  private:
   class Root;
@@ -69,6 +73,8 @@ class Facts {
   Project& project_;
   std::string path_;
   Freshness freshness_;
+  std::unique_ptr<LinkedRoots> links_;
+  std::map<std::pair<const Document*, uint32_t>, const Module*> writers_;
   std::optional<std::vector<std::string>> directories_;
   bool has_more_roots_ = false;
   std::vector<std::shared_ptr<const Snapshot>> snapshots_;

@@ -181,6 +181,11 @@ Shape Resolver::resource(const Module* module, Declared mode, const std::string&
   return shape;
 }
 
+const Module* Resolver::state_writer(const Shape& outputs) {
+  if (facts_ == nullptr || outputs.declared != Declared::RemoteOutput || outputs.document == nullptr) return nullptr;
+  return facts_->state_writer(*outputs.document, outputs.span);
+}
+
 Shape Resolver::known(const Shape& shape) {
   if (shape.kind != Kind::Expression) return shape;
   Shape value = facts_ ? Shape::value(facts_->type(*shape.document, shape.span)) : Shape();
@@ -233,8 +238,13 @@ Shape Resolver::shape_of(const Symbol& symbol, bool address) {
     case Declared::Data:
     case Declared::Ephemeral: {
       const Declaration chosen = argument("provider");
-      return repeated(resource(&module, symbol.kind, symbol.name.substr(0, symbol.name.find('.')),
-                               chosen.item ? provider_local_name(*chosen.document, *chosen.item) : ""));
+      Shape one = resource(&module, symbol.kind, symbol.name.substr(0, symbol.name.find('.')),
+                           chosen.item ? provider_local_name(*chosen.document, *chosen.item) : "");
+      if (one.kind == Kind::RemoteState) {
+        one.document = declarations->front().document;
+        one.span = declarations->front().item->header;
+      }
+      return repeated(std::move(one));
     }
     case Declared::Call: {
       const Module* callee = project_.callee(module, symbol.name);
@@ -353,7 +363,10 @@ Member Resolver::member(const Shape& owner, const std::string& name) {
       break;
     case Kind::RemoteState:
       result = value_member(owner, name);
-      if (name == "outputs") result.shape = Shape(Kind::Declarations, nullptr, Declared::RemoteOutput);
+      if (name != "outputs") break;
+      result.shape = Shape(Kind::Declarations, nullptr, Declared::RemoteOutput);
+      result.shape.document = owner.document;
+      result.shape.span = owner.span;
       break;
     case Kind::List:
       // An error, or the first half of `try(module.a.b, module.a[0].b)`.
@@ -433,6 +446,7 @@ std::vector<std::string> Resolver::members(const Shape& owner) {
       break;
     case Kind::Declarations:
       append_declared(names, owner, owner.declared);
+      if (const Module* writer = state_writer(owner)) append_names(names, writer->names(Declared::Output));
       break;
     case Kind::ResourceTypes:
       append_names(names, used_types(owner.module, owner.declared));

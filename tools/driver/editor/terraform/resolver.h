@@ -25,7 +25,7 @@ struct Shape {
     Map,            // of `element`
     Iterator,       // has `key`, and `value`, which is `element`
     Instance,       // has the outputs of `module`
-    RemoteState,    // a Value that has `outputs`
+    RemoteState,    // a Value that has `outputs`; its block has the header `span` in `document`
     Scope,          // has `bindings`, and the first names of references in `module`
     Address,        // as Scope, but a module call has the resources and calls inside it
     Declarations,   // has the names of kind `declared` in `module` that follow `prefix`
@@ -98,6 +98,9 @@ class Resolver {
   Shape element(const Shape& collection);
   // An Expression becomes a Value.
   Shape known(const Shape& shape);
+
+  // For the `outputs` of another state: the root that declares them, if it is known. Otherwise null.
+  const Module* state_writer(const Shape& outputs);
 
   const ProviderSchema* provider(const Module* module, const std::string& local_name);
   // One instance of a resource. An empty `provider_name` is the one that the type implies.

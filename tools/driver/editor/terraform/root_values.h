@@ -19,14 +19,19 @@ struct ValueQuestion {
   ValueTable* answer;
 };
 
+class LinkedRoots;
+
 class RootValues {
  public:
   // The snapshot has a program. `schemas` may be null.
   RootValues(const Snapshot& snapshot, SchemaSource* schemas);
 
   // `prefix` tells the environments from those of other roots, and may be empty. No value is kept, since a function may
-  // read a file.
-  void answer(std::span<const ValueQuestion> questions, const std::string& prefix, const Project& project) const;
+  // read a file. With `links`, which may be null, the outputs of other roots are evaluated too.
+  void answer(std::span<const ValueQuestion> questions, const std::string& prefix, const Project& project,
+              LinkedRoots* links) const;
+  // The directory of the root whose state a `terraform_remote_state` reads, in the first environment that tells it.
+  std::string writer_of(ModuleId module, InstId reader, const Project& project, LinkedRoots& links) const;
 
  private:
   class Evaluation;
