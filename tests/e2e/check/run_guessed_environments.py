@@ -85,6 +85,9 @@ class Files(Guessed):
     def test_an_environment_of_other_roots(self):
         self.expect({"app/main.tf": QUEUE + BACKEND, "vars/prod/app.tfvars": values(stage="p", queues=1),
                      "vars/test/common.tfvars": values(queues=0)})
+        self.expect({"app/main.tf": QUEUE + BACKEND + 'variable "z" {}\noutput "z" { value = var.z }\n',
+                     "vars/prod.tfvars": values(stage="p", queues=1, z=1), "vars/test.tfvars": values(stage="t")},
+                    ("values-not-evaluated", "shared files of `test`"))
 
     def test_encrypted_files_and_templates_get_a_note(self):
         for name, text in (("prod.enc.tfvars.json", '{"queues":"ENC[AES256_GCM,data:x]","sops":{}}'),
@@ -99,6 +102,20 @@ class Files(Guessed):
     def test_files_of_an_unknown_layout_are_named(self):
         self.expect({"stack/main.tf": QUEUE.replace("0 }", "1 }"), "settings/live.tfvars": values(stage="l")},
                     ("values-not-evaluated", "../settings/live.tfvars"))
+
+    def test_no_finding_rests_on_what_an_unread_file_may_set(self):
+        failing = {"main.tf": QUEUE, "envs/dev/env.tfvars": values(stage="d")}
+        for name, text in ("envs/dev/eu/terraform.tfvars", "queues = 1"), ("secrets.tfvars", "\0GITCRYPT\0x"):
+            for files in failing, {"main.tf": QUEUE}:
+                self.expect(files | {name: text}, ("values-not-evaluated", name))
+        for name, text in ("example.tfvars", "queues = 1"), ("secrets.tfvars", "token = 1"):
+            self.expect(failing | {name: text}, ("values-not-evaluated", name), ("plan-would-fail", "env.tfvars"))
+
+    def test_an_empty_default_that_no_file_sets(self):
+        image = 'variable "image" { default = "" }\noutput "tag" { value = split(":", var.image)[1] }\n'
+        self.expect(self.WORKING | {"image.tf": image})
+        self.expect(self.WORKING | {"image.tf": image, "envs/prod.tfvars": values(stage="p", queues=1, image="a:b")},
+                    ("plan-would-fail", "envs/dev.tfvars"))
 
     def test_the_draft(self):
         self.repository({"main.tf": QUEUE + BACKEND, "dev.tfvars": values(queues=1), "dev.hcl": values(bucket="b")})
@@ -125,7 +142,8 @@ class Workspaces(Guessed):
                     ("values-not-evaluated", "workspace `prod`"))
 
     def test_a_workspace_without_a_file_is_named(self):
-        self.expect({"main.tf": 'variable "v" {}\n' + TABLE % ("terraform.workspace", "var.v + local.sizes[local.name]"),
+        self.expect({"main.tf": 'variable "v" { default = "" }\n' +
+                     TABLE % ("terraform.workspace", "var.v + local.sizes[local.name]"),
                      "dev.tfvars": values(v=1)},
                     ("values-not-evaluated", "workspace `prod`"))
 

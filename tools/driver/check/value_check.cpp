@@ -150,7 +150,8 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
       compilation.is_terraform() || preflight::OfflineRules(rules, *compilation.program, root.schemas).has_subjects();
   const bool evaluates =
       root.providers != nullptr ? !has_reference_cycle(compilation.diags) : has_work && !compilation.diags.has_errors();
-  const std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
+  std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
+  for (ValueSet& set : sets) set.values.merge(set.placeholders);
   for (const ValueSet& set : sets)
     if (set.is_guessed() && set.is_known && !set.has_errors && set.environment->unit.empty() &&
         set.environment->open_variables.empty())

@@ -94,6 +94,10 @@ bool is_empty_default(const Value& value) {
          (value.is_compound() && std::ranges::all_of(value.elements(), is_empty_default));
 }
 
+Value unknown_input(const ModuleBody& root, const VariableInfo& variable) {
+  return Value::unknown(variable.type.type.without_optional()).with_marks(root.inst(variable.inst).marks);
+}
+
 // If `others_follow`, a run gets further values from elsewhere, and an empty default only holds the place of one.
 std::map<NameId, Value> values_or_unknowns(const Compilation& c, const frontend::Inputs& inputs, bool others_follow) {
   const ModuleBody& root = c.program->body(ModuleId(0));
@@ -107,7 +111,7 @@ std::map<NameId, Value> values_or_unknowns(const Compilation& c, const frontend:
     if (!withheld && given != inputs.end())
       values.emplace(variable.name, given->second.value);
     else if (withheld || fallback == nullptr || ((others_follow || any(marks)) && is_empty_default(*fallback)))
-      values.emplace(variable.name, Value::unknown(variable.type.type.without_optional()).with_marks(marks));
+      values.emplace(variable.name, unknown_input(root, variable));
   }
   return values;
 }
@@ -152,9 +156,9 @@ ValueSet read_listed_set(Compilation& c, const RootOptions& options, const Envir
   return read_set(c, options, environment, ranges);
 }
 
-void add_discovered_sets(Compilation& c, const RootOptions& options, std::vector<ValueSet>& sets) {
-  constexpr const char* kDeclare = "declare its environments in `pravoc.hcl`; `pravoc discover` prints a draft";
-  repository::Discovery found = repository::discover_environments(c);
+void add_discovered_sets(Compilation& c, const RootOptions& options, repository::Discovery found,
+                         std::vector<ValueSet>& sets) {
+  constexpr const char* kDeclare = "declare the environments in `pravoc.hcl`; `pravoc discover` prints a draft";
   const bool has_variables = !c.terraform().root().variables.empty();
   const auto is_unreadable = [&](const std::string& path) { return found.unreadable.contains(path); };
   for (const RootEnvironment& one : found.environments) {
@@ -173,7 +177,20 @@ void add_discovered_sets(Compilation& c, const RootOptions& options, std::vector
     note_not_evaluated(c, choices({}, {found.unreadable.begin(), found.unreadable.end()}))
         .help("the text is encrypted or has placeholders; pass the finished file with `-var-file`");
   if (const std::set<std::string>& names = found.doubtful_workspaces; !names.empty())
-    note_not_evaluated(c, "the possible workspace " + choices({}, {names.begin(), names.end()})).help(kDeclare);
+    note_not_evaluated(c, "the possible workspace " + choices({}, {names.begin(), names.end()}))
+        .help(fmt::format(
+            "another table lacks this key, or no variable file has this name; if the workspace exists, {}", kDeclare));
+}
+
+// A pipeline may fill in an empty default that no file sets, such as that of an image tag.
+void mark_placeholders(const Compilation& c, std::vector<ValueSet>& guesses) {
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  for (const VariableInfo& variable : root.variables) {
+    const Value* fallback = declared_default(root, variable);
+    if (fallback != nullptr && is_empty_default(*fallback) &&
+        std::ranges::none_of(guesses, [&](const ValueSet& set) { return set.inputs.contains(variable.name); }))
+      for (ValueSet& set : guesses) set.placeholders.emplace(variable.name, unknown_input(root, variable));
+  }
 }
 
 void add_unit_sets(Compilation& c, const RootOptions& options, std::vector<ValueSet>& sets) {
@@ -187,35 +204,43 @@ void add_unit_sets(Compilation& c, const RootOptions& options, std::vector<Value
   }
   if (!partial.empty())
     note_not_evaluated(c, "all inputs of " + choices({}, partial))
-        .help(fmt::format("only the constants in the own `inputs` of at most {} units are known", kMaxGuesses));
+        .help(fmt::format("only the constants in the own `inputs` of at most {} units are known, and a list or a map "
+                          "only if its variable has a `type`",
+                          kMaxGuesses));
 }
 
 // Nobody runs a root without its environments if they supply a required value, or all replace an empty default.
 bool needs_environment(const Compilation& c, const std::vector<ValueSet>& sets) {
   const ModuleBody& root = c.program->body(ModuleId(0));
-  return !sets.empty() && std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
+  return std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
     const auto supplies = [&](const ValueSet& set) {
       return set.is_known ? set.inputs.contains(variable.name) : !set.environment->var_files.empty();
     };
     if (c.inputs.contains(variable.name) || any(root.inst(variable.inst).marks)) return false;
     const Value* fallback = declared_default(root, variable);
-    return fallback == nullptr ? std::ranges::any_of(sets, supplies)
-                               : is_empty_default(*fallback) && std::ranges::all_of(sets, supplies);
+    const auto keeps_default = [&](const ValueSet& set) { return set.is_known && !supplies(set); };
+    return std::ranges::any_of(sets, supplies) &&
+           (fallback == nullptr || (is_empty_default(*fallback) && std::ranges::none_of(sets, keeps_default)));
   });
 }
 
 // The values of a run that selects no environment.
-ValueSet plain_set(const Compilation& c, bool has_file, bool library) {
+ValueSet plain_set(const Compilation& c, bool has_file, bool library, const std::set<std::string>& open_variables) {
   const std::string workspace = c.environment.get("TF_WORKSPACE");
   const bool others_follow = !has_file && (library || lacks_plain_value(c, c.inputs) || !c.unit_directories.empty());
   std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
   if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
-  return {std::move(description),
-          values_or_unknowns(c, c.inputs, others_follow),
-          workspace,
-          !others_follow,
-          has_file,
-          c.inputs};
+  ValueSet set{std::move(description),
+               values_or_unknowns(c, c.inputs, others_follow),
+               workspace,
+               !others_follow,
+               has_file,
+               c.inputs};
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  for (const VariableInfo& variable : root.variables)
+    if (others_follow && open_variables.contains(std::string(c.names.text(variable.name))))
+      set.values.emplace(variable.name, unknown_input(root, variable));
+  return set;
 }
 
 // A secret may come from elsewhere.
@@ -261,8 +286,16 @@ void report_values_of_other_files(Compilation& c, const RootOptions& options) {
   }
 }
 
+// Nothing then shows that this root is deployed to the environment.
+bool has_only_shared_files(const Compilation& c, const ValueSet& set) {
+  return set.is_guessed() && std::ranges::all_of(set.environment->var_files, [&](const std::string& path) {
+           return repository::is_shared_file(c.terraform().root().canonical, path);
+         });
+}
+
 // A required variable that no environment sets comes from elsewhere.
-void report_lacking_values(Compilation& c, const std::vector<ValueSet>& sets) {
+void report_lacking_values(Compilation& c, std::vector<ValueSet>& sets) {
+  std::set<std::string> elsewhere;
   const ModuleBody& root = c.program->body(ModuleId(0));
   for (const VariableInfo& variable : root.variables) {
     const auto setter = std::ranges::find_if(sets, [&](const ValueSet& set) {
@@ -270,9 +303,14 @@ void report_lacking_values(Compilation& c, const std::vector<ValueSet>& sets) {
       return given != set.inputs.end() && given->second.value.is_known() && set.environment->unit.empty();
     });
     if (setter == sets.end() || !needs_value_from_file(root, variable)) continue;
-    for (const ValueSet& set : sets) {
+    for (ValueSet& set : sets) {
       if (!set.is_known || set.has_errors || set.inputs.contains(variable.name) || !set.environment->unit.empty())
         continue;
+      if (has_only_shared_files(c, set)) {
+        elsewhere.insert(set.name());
+        set.is_known = false;
+        continue;
+      }
       auto warning = c.diags.emit(variable.range, diag::EnvironmentLacksValue, set.name(),
                                   address_of(*c.program, NameKind::Variable, variable.name), setter->name());
       if (set.is_guessed())
@@ -281,6 +319,10 @@ void report_lacking_values(Compilation& c, const std::vector<ValueSet>& sets) {
         warning.note(set.environment->header, "the environment is declared here");
     }
   }
+  if (!elsewhere.empty())
+    note_not_evaluated(c, "the shared files of " + choices({}, {elsewhere.begin(), elsewhere.end()}))
+        .help(
+            "they lack a required variable; if this root is deployed there, declare its environments in `pravoc.hcl`");
 }
 
 }  // namespace
@@ -323,14 +365,17 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
   for (const EnvironmentSetting& one : environments) sets.push_back(read_listed_set(c, options, one));
   const bool has_file = std::ranges::any_of(options.variables, &frontend::VarArgument::is_file);
   const bool is_declared = !sets.empty();
+  repository::Discovery found;
   if (!is_declared && !has_file && c.is_terraform() && !c.diags.has_errors()) {
-    add_discovered_sets(c, options, sets);
+    found = repository::discover_environments(c);
+    add_discovered_sets(c, options, found, sets);
+    mark_placeholders(c, sets);
     add_unit_sets(c, options, sets);
   }
   report_lacking_values(c, sets);
   if (has_file) report_values_of_other_files(c, options);
   if (has_file || (!is_declared && !needs_environment(c, sets)))
-    sets.insert(sets.begin(), plain_set(c, has_file, library));
+    sets.insert(sets.begin(), plain_set(c, has_file, library, found.open_variables));
   return sets;
 }
 

@@ -20,7 +20,8 @@ struct ValueSet {
   frontend::Inputs inputs{};         // that `values` come from
   bool is_known = true;              // false: it has only a name
   std::optional<RootEnvironment> environment{};
-  bool has_errors = false;  // in its files; only the editor evaluates the rest
+  bool has_errors = false;                 // in its files; only the editor evaluates the rest
+  std::map<NameId, Value> placeholders{};  // unknown values for findings, where a hover shows the default
 
   // Short; empty unless it is one of several environments.
   std::string name() const;

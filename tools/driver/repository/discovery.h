@@ -13,6 +13,7 @@ namespace pravo::repository {
 struct Discovery {
   std::vector<driver::RootEnvironment> environments;   // by name
   std::vector<std::string> unassigned;                 // variable files of the root that belong to none of them
+  std::set<std::string> open_variables;                // that those files may set
   std::set<std::string> unreadable;                    // files of the environments that are encrypted or templates
   std::set<std::string> doubtful_workspaces;           // keys of tables that have become no environment
   bool has_unnamed_workspaces = false;                 // the tables have fallbacks for them

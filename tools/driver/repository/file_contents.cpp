@@ -10,10 +10,10 @@ namespace pravo::repository {
 
 namespace {
 
-// SOPS, git-crypt, Ansible Vault, age and PGP.
-bool is_encrypted_text(llvm::StringRef text) {
-  return text.contains("ENC[") || text.contains('\0') || text.find("$ANSIBLE_VAULT") == 0 ||
-         text.find("-----BEGIN") == 0;
+// git-crypt, Ansible Vault, age, PGP, and SOPS for any format but JSON.
+bool is_wholly_encrypted(llvm::StringRef text) {
+  return text.contains('\0') || text.find("$ANSIBLE_VAULT") == 0 || text.find("-----BEGIN") == 0 ||
+         text.contains(R"("data": "ENC[)");
 }
 
 // Within quotes, `{{ name }}`, `#{path}` and `$NAME` are often meant for the deployed service.
@@ -30,7 +30,8 @@ bool has_placeholder_line(const std::string& text) {
 FileContents scan_file_contents(const std::string& path) {
   if (load::file_kind(path) != load::FileKind::Regular) return {};
   const load::FileText file = load::read_file(path);
-  FileContents out{{}, file.error.empty() && !is_encrypted_text(file.text) && !has_placeholder_line(file.text)};
+  if (!file.error.empty() || is_wholly_encrypted(file.text)) return {{}, false, true};
+  FileContents out{{}, file.text.find("ENC[") == std::string::npos && !has_placeholder_line(file.text)};
   if (llvm::StringRef(file.text).ltrim().find('{') == 0) {
     static const RE2 kKey(R"re("([\w-]+)"\s*:)re");
     std::string name;
