@@ -14,11 +14,6 @@ import reported_postgresql
 import reported_vault
 from project_case import ProjectCase, block
 
-# Every other doomed change is reported, and nothing is said about any other valid one.
-KNOWN = {
-    "public-schema-exists": "warned",  # the name is taken, but the provider adopts the schema
-}
-
 
 def diagnostics(events):
     return [event["diagnostic"] for event in events if event["type"] == "diagnostic"]
@@ -89,8 +84,7 @@ class Reported(ProjectCase):
                 self.confirm(change, applied)
                 own = about(change, findings)
                 print(f"{verdict(change, own):9}{change.name}", *(each.get("code") for each in own))
-                wanted = KNOWN.get(change.name, "reported" if change.failure else "accepted")
-                self.assertEqual(verdict(change, own), wanted, own)
+                self.assertEqual(verdict(change, own), "reported" if change.failure else "accepted", own)
         self.assertEqual([each for each in findings if not each.get("address")], [])
 
     def test_aws(self):
