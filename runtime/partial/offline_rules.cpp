@@ -105,9 +105,11 @@ void OfflineRules::add(const runtime::EvaluatedInstance& instance) {
       check_alone(instance, *rules, rule);
   // Comparisons take quadratic time.
   constexpr size_t kMaxComparisons = 5000;
-  if (instance.provider != passes::kNoConfig && std::ranges::any_of(rules->rules, compares_instances) &&
-      comparisons_.size() < kMaxComparisons)
+  if (instance.provider == passes::kNoConfig || std::ranges::none_of(rules->rules, compares_instances)) return;
+  if (comparisons_.size() < kMaxComparisons)
     keep_for_comparison(instance, *rules);
+  else
+    is_complete_ = false;
 }
 
 void OfflineRules::check_alone(const runtime::EvaluatedInstance& instance, const TypeRules& rules,

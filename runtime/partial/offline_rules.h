@@ -19,6 +19,8 @@ class OfflineRules {
   void add(const runtime::EvaluatedInstance& instance);
   // The findings on the instances that were added since the last call.
   std::vector<Diagnostic> take_findings();
+  // False once there were too many values to compare.
+  bool is_complete() const { return is_complete_; }
 
  private:
   // A value that is compared with those of other instances, once all are known.
@@ -44,6 +46,7 @@ class OfflineRules {
   std::vector<runtime::InstanceChange> creates_;
   std::vector<Comparison> comparisons_;
   std::vector<Diagnostic> findings_;
+  bool is_complete_ = true;
 };
 
 }  // namespace pravo::preflight

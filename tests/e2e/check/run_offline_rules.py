@@ -53,6 +53,12 @@ class OfflineRules(ProjectCase):
                       if any(vpc == other and cidr.overlaps(earlier) for other, earlier in chosen[:i])]
             self.assertEqual([one.split("(in `")[1].split("`")[0] for one in self.found(shared + text)], wanted, text)
 
+    def test_too_many_values_get_a_note(self):
+        for count in 5000, 5001:
+            self.write("main.tf", block('resource "aws_lb_listener_rule" "r"', f"count = {count}",
+                                        'listener_arn = "l${count.index}"', "priority = 1"))
+            self.assertEqual("[evaluation-incomplete]" in self.pravoc("check").stderr, count > 5000)
+
     def test_what_proves_no_conflict(self):
         first = VPCS + 'variable "n" {}\n' + subnet("a", "aws_vpc.v[0].id", "10.0.1.0/24")
         for vpc, line in (("aws_vpc.v[var.n].id", ""), ("aws_vpc.v[0].id", "count = var.n"),

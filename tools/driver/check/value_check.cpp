@@ -54,7 +54,7 @@ class ValueCheck {
       if (set.is_known && !set.has_errors) evaluate(set, rules);
     }
     take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::inspect, this)), "");
-    if (!complete_) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
+    if (!complete_ || !offline_->is_complete()) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
     return {std::move(findings_), std::move(obstacles_)};
   }
 
