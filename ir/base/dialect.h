@@ -10,7 +10,7 @@ namespace pravo {
 
 enum class Dialect : std::uint8_t { NotChosen, Terraform, OpenTofu };
 
-// The dialect of a directory, and how it was found (docs/guide/opentofu.md).
+// The dialect of a directory, and how it was found (docs/reference/opentofu.md).
 struct DialectChoice {
   Dialect dialect = Dialect::NotChosen;
   bool is_explicit = false;  // the user has named it, so no evidence is weighed

@@ -1,4 +1,4 @@
-// Pre-flight rules as data: the built-in catalogue and the rules of `pravoc.hcl` (docs/guide/preflight.md).
+// Pre-flight rules as data: the built-in catalogue and the rules of `pravoc.hcl` (docs/reference/preflight.md).
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 // The journal of a run: what it is about to do to real objects and what came of it, written down as it happens, in a
-// file beside the state (docs/guide/state.md). Its cost is that of the changes, whatever the size of the state.
+// file beside the state (docs/reference/state.md). Its cost is that of the changes, whatever the size of the state.
 //
 // A record is a line: checksum (CRC-32, 8 hex digits), length of the text, the text (a JSON object). What a killed run
 // left half written at the end does not fit its checksum and is no record.

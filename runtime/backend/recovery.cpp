@@ -1,4 +1,4 @@
-// What a killed run did, from its journal into the state (docs/guide/state.md).
+// What a killed run did, from its journal into the state (docs/reference/state.md).
 #include <algorithm>
 #include <map>
 #include <set>

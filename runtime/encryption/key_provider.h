@@ -1,4 +1,4 @@
-// The sources of keys (docs/guide/encryption.md).
+// The sources of keys (docs/reference/encryption.md).
 #pragma once
 
 #include <map>

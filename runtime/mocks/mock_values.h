@@ -1,4 +1,4 @@
-// The values that a mock or an override gives to computed attributes (docs/guide/mocks.md, "Values").
+// The values that a mock or an override gives to computed attributes (docs/reference/mocks.md, "Values").
 #pragma once
 
 #include <string>

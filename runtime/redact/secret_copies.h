@@ -1,4 +1,4 @@
-// Finds whole secrets in values that carry no marks (docs/guide/security.md#find-stored-secrets).
+// Finds whole secrets in values that carry no marks (docs/reference/secrets.md#find-stored-secrets).
 #pragma once
 
 #include <string>

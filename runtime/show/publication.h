@@ -1,4 +1,4 @@
-// What each view shows of a plan (docs/guide/security.md#what-is-published).
+// What each view shows of a plan (docs/reference/secrets.md#what-is-published).
 #pragma once
 
 #include "runtime/plan/plan.h"

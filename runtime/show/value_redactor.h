@@ -1,4 +1,4 @@
-// The two sides of one change as they may be published (docs/guide/security.md#what-is-published).
+// The two sides of one change as they may be published (docs/reference/secrets.md#what-is-published).
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
-// The state: what exists, as Terraform's state file version 4 records it (docs/guide/state.md). Attribute values stay
-// JSON text until someone needs them, since most are only carried from one file to the next.
+// The state: what exists, as Terraform's state file version 4 records it (docs/reference/state.md). Attribute values
+// stay JSON text until someone needs them, since most are only carried from one file to the next.
 #pragma once
 
 #include <cstdint>

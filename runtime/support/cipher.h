@@ -1,4 +1,4 @@
-// Encrypts what pravoc stores: states, saved plans and the records of a journal (docs/guide/encryption.md).
+// Encrypts what pravoc stores: states, saved plans and the records of a journal (docs/reference/encryption.md).
 #pragma once
 
 #include <cstdint>

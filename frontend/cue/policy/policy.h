@@ -1,4 +1,4 @@
-// A policy: one CUE file that must hold of a plan document (docs/guide/policies.md).
+// A policy: one CUE file that must hold of a plan document (docs/reference/policies.md).
 #pragma once
 
 #include <memory>

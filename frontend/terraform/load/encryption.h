@@ -1,4 +1,4 @@
-// OpenTofu's `encryption` block, and the same in TF_ENCRYPTION (docs/guide/encryption.md). Either may be incomplete
+// OpenTofu's `encryption` block, and the same in TF_ENCRYPTION (docs/reference/encryption.md). Either may be incomplete
 // without the other, so nothing is required here and no reference is resolved.
 #pragma once
 

@@ -1,5 +1,5 @@
 // Runs the requests of pre-flight checks within the run's parallelism and the timeouts. Equal requests are made once,
-// and an API that does not answer is given up after the first few requests (docs/guide/preflight.md, "Cost").
+// and an API that does not answer is given up after the first few requests (docs/reference/preflight.md, "Cost").
 #pragma once
 
 #include <chrono>

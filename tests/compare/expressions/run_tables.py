@@ -6,8 +6,8 @@ Each row is `expression TAB result`: ERROR where Terraform refuses, else the tex
 escaped. functions.tsv runs in fixtures/, functions-marks.tsv and random.tsv in marks/, state.tsv in state/, whose
 configuration is ahead of its state; later.tsv, in marks/, has `convert`, and what only OpenTofu or a later Terraform accepts, with what
 their documentation says. Every row runs twice: evaluated at once, and
-lowered to IR, folded, printed, parsed and interpreted. argued.tsv holds what pravoc says where docs/guide/expressions.md
-argues that Terraform is wrong.
+lowered to IR, folded, printed, parsed and interpreted. argued.tsv holds what pravoc says where
+docs/reference/expressions.md argues that Terraform is wrong.
 """
 import json
 import os
@@ -89,10 +89,10 @@ def main():
     problems = []
     argued_rows = read_rows(HERE / "argued.tsv", 3)
     argued = {(table, expression): answer for table, expression, answer in argued_rows}
-    document = (HERE.parents[2] / "docs/guide/expressions.md").read_text(encoding="utf-8")
+    document = (HERE.parents[2] / "docs/reference/expressions.md").read_text(encoding="utf-8")
     if len(argued) > MAX_ARGUED:
         problems.append(f"argued.tsv: {len(argued)} rows, at most {MAX_ARGUED} may be argued")
-    problems += [f"argued.tsv: docs/guide/expressions.md does not argue {expression}" for _, expression in argued
+    problems += [f"argued.tsv: docs/reference/expressions.md does not argue {expression}" for _, expression in argued
                  if f"`{expression}`" not in document]
     count = 0
     used = set()

@@ -229,7 +229,7 @@ class Instances(Checked):
 
 class Environments(Checked):
     def test_the_guide(self):
-        page = pathlib.Path(os.environ["PRAVO_SOURCE_DIR"], "docs/guide/environments.md").read_text()
+        page = pathlib.Path(os.environ["PRAVO_SOURCE_DIR"], "docs/reference/evaluation.md").read_text()
         self.write({name: text for text, name in re.findall(r"```hcl\n(# (\S+)\n.*?)```", page, re.S)})
         result = self.pravoc("check", "-compact")
         self.assertIn(re.search(r"-compact\n(.*)", page)[1], result.stdout + result.stderr)

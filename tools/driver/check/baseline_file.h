@@ -1,4 +1,4 @@
-// The file format of a baseline (docs/guide/suppressing.md).
+// The file format of a baseline (docs/reference/suppressing.md).
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// The optional rules on version constraints and types, which are those of tflint (docs/guide/checking.md).
+// The optional rules on version constraints and types, which are those of tflint (docs/reference/checking.md).
 #pragma once
 
 #include "tools/driver/compile/compile.h"

@@ -1,5 +1,5 @@
 // A library is a module that is meant to be called, although nothing that is checked calls it
-// (docs/guide/checking.md, "Libraries").
+// (docs/reference/checking.md, "Libraries").
 #pragma once
 
 #include "tools/driver/compile/compile.h"

@@ -1,4 +1,4 @@
-// What Terragrunt adds to a module before it runs it (docs/guide/checking.md, "Terragrunt").
+// What Terragrunt adds to a module before it runs it (docs/reference/checking.md, "Terragrunt").
 #pragma once
 
 #include <functional>

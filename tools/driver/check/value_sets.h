@@ -1,4 +1,4 @@
-// The sets of values with which `check` evaluates a root (docs/guide/environments.md).
+// The sets of values with which `check` evaluates a root (docs/reference/evaluation.md).
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-// Chooses between Terraform's and OpenTofu's rules for a directory (docs/guide/opentofu.md#the-dialect).
+// Chooses between Terraform's and OpenTofu's rules for a directory (docs/reference/opentofu.md#the-dialect).
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Loads the pre-flight rules of a compiled configuration (docs/guide/preflight.md).
+// Loads the pre-flight rules of a compiled configuration (docs/reference/preflight.md).
 #pragma once
 
 #include <string>

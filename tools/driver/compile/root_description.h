@@ -1,4 +1,4 @@
-// What the `pravoc.hcl` files in and above a root declare of it (docs/guide/repository.md).
+// What the `pravoc.hcl` files in and above a root declare of it (docs/guide/environments.md).
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// Which of the changes that were made outside of a configuration concern it (docs/guide/drift.md).
+// Which of the changes that were made outside of a configuration concern it (docs/reference/drift.md).
 #pragma once
 
 #include <vector>

@@ -1,4 +1,4 @@
-// Formats CUE with the program `cue`, and tells which CUE files `fmt` is responsible for (docs/guide/fixing.md).
+// Formats CUE with the program `cue`, and tells which CUE files `fmt` is responsible for (docs/reference/fixing.md).
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-// The one way in which commands get providers, so that none inherits an ephemeral input (docs/guide/security.md).
+// The one way in which commands get providers, so that none inherits an ephemeral input (docs/reference/secrets.md).
 #pragma once
 
 #include <atomic>

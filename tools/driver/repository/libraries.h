@@ -1,4 +1,5 @@
-// Tells a module that is meant to be called from a root, where nothing calls it (docs/guide/checking.md, "Libraries").
+// Tells a module that is meant to be called from a root, where nothing calls it (docs/reference/checking.md,
+// "Libraries").
 #pragma once
 
 #include "tools/driver/compile/compile.h"

@@ -1,4 +1,4 @@
-// The rules, routes and policies that an object lists, and the resources that manage them (docs/guide/drift.md).
+// The rules, routes and policies that an object lists, and the resources that manage them (docs/reference/drift.md).
 #pragma once
 
 #include <set>

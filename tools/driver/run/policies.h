@@ -1,4 +1,4 @@
-// Finds the policies of a run and judges its plan by them (docs/guide/policies.md).
+// Finds the policies of a run and judges its plan by them (docs/reference/policies.md).
 #pragma once
 
 #include <string>

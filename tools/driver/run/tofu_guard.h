@@ -1,4 +1,4 @@
-// Keeps a run whose dialect is in doubt from destroying what the other dialect would keep (docs/guide/opentofu.md).
+// Keeps a run whose dialect is in doubt from destroying what the other dialect would keep (docs/reference/opentofu.md).
 #pragma once
 
 #include <optional>

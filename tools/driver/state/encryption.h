@@ -1,4 +1,4 @@
-// The encryption that a configuration and TF_ENCRYPTION ask for (docs/guide/encryption.md).
+// The encryption that a configuration and TF_ENCRYPTION ask for (docs/reference/encryption.md).
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// Runs the test files of a directory (docs/guide/testing.md). Like `Run`, it prints nothing and handles no signal.
+// Runs the test files of a directory (docs/reference/testing.md). Like `Run`, it prints nothing and handles no signal.
 #pragma once
 
 #include <chrono>

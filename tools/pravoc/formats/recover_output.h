@@ -1,4 +1,4 @@
-// What `pravoc recover` prints (docs/guide/recovery.md).
+// What `pravoc recover` prints (docs/reference/recovery.md).
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-// What keeps the secrets of this process away from others on the machine (docs/guide/security.md).
+// What keeps the secrets of this process away from others on the machine (docs/reference/secrets.md).
 #pragma once
 
 #include <llvm/ADT/STLFunctionalExtras.h>

@@ -1,5 +1,5 @@
 // The name that the program was called by. Through a link named `terraform` or `tofu`, it prints the version line and
-// the headings that tools search for (docs/guide/automation.md).
+// the headings that tools search for (docs/reference/automation.md).
 #pragma once
 
 #include <string_view>

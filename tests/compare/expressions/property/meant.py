@@ -1,4 +1,4 @@
-"""Kinds of differences that are meant, each argued for in docs/guide/expressions.md."""
+"""Kinds of differences that are meant, each argued for in docs/reference/expressions.md."""
 import re
 
 UNKNOWN = "(known after apply)"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follows docs/guide/incremental.md."""
+"""Follows docs/reference/incremental.md."""
 import pathlib
 import sys
 
@@ -11,7 +11,7 @@ UNUSED = "http://127.0.0.1:1"
 
 def body(directory):
     reader = pages.Reader(pathlib.Path(directory), UNUSED, peers.environment() | {"AWS_ENDPOINT_URL": UNUSED})
-    reader.follow(SOURCE / "docs/guide/incremental.md")
+    reader.follow(SOURCE / "docs/reference/incremental.md")
     expect("the page has made its files", (reader.directory / "index.txt").exists(), "")
 
 
