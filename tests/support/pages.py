@@ -1,7 +1,8 @@
 """Follows a page of docs/guide: saves its files and runs its commands.
 
-A code block is a file if the text before it says "Save this as `NAME`". In a `console` block, a command must print what
-the page shows, apart from white space. `...` stands for any text.
+A code block is a file if the text before it says "Save this as `NAME`", and extends one after "Add this to `NAME`".
+In a `console` block, a command must print what the page shows, apart from white space. `...` stands for any text.
+A command must exit with 1 if the page shows an error, and otherwise with 0. Other blocks are not run.
 """
 import os
 import re
@@ -11,6 +12,7 @@ import subprocess
 from expectations import PRAVOC, expect, failures
 
 ENDPOINT = "http://127.0.0.1:5000"
+NO_SERVER = "http://127.0.0.1:1"
 # Each code block, with the text before it.
 BLOCK = re.compile(r"(.*?)^```(\w+)\n(.*?)^```$", re.M | re.S)
 
@@ -33,15 +35,20 @@ class Reader:
         self.environment = {**environment, "PATH": f"{root}/bin{os.pathsep}{os.environ['PATH']}",
                             "PRAVO_CACHE_DIR": str(root / "cache"),
                             "AWS_CONFIG_FILE": os.devnull, "AWS_SHARED_CREDENTIALS_FILE": os.devnull}
+        if url == NO_SERVER:
+            self.environment["AWS_ENDPOINT_URL"] = url
 
     def follow(self, page):
-        for before, language, text in BLOCK.findall(page.read_text().replace(ENDPOINT, self.url)):
+        blocks = BLOCK.findall(page.read_text().replace(ENDPOINT, self.url))
+        expect(f"{page.name} has commands", any(language == "console" for _, language, _ in blocks), "")
+        for before, language, text in blocks:
             if language == "console":
                 self.enter(before, text)
-            else:
-                file = self.directory / re.findall(r"Save this as `(.*?)`", before)[-1]
+            elif named := re.findall(r"(save this as|add this to) `(.*?)`", " ".join(before.split()), re.I):
+                verb, name = named[-1]
+                file = self.directory / name
                 file.parent.mkdir(parents=True, exist_ok=True)
-                file.write_text(text)
+                file.write_text(text if verb.endswith("as") else f"{file.read_text()}\n{text}")
             if failures:
                 return
 
@@ -50,6 +57,8 @@ class Reader:
             command, shown = entry.split("\n", 1)
             if command.startswith("export "):
                 self.environment.update(word.split("=", 1) for word in shlex.split(command)[1:])
+            elif re.fullmatch(r"cd \S+", command):
+                self.directory = (self.directory / command.split()[1]).resolve()
             elif not failures:
                 self.run(command, shown)
 
