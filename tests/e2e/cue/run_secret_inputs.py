@@ -30,6 +30,17 @@ class SecretInputs(ProjectCase):
         self.write("main.cue", SERVICE % ", sensitive: true" + "o: pravo.#Output & {value: given.value}\n")
         self.fails_with("`given` is declared sensitive", "check")
 
+    def test_reviews_hide_a_sensitive_input(self):
+        self.write("main.cue", (SERVICE % ", sensitive: true").replace("DB_PASSWORD", "GREETING"))
+        self.environment["GREETING"] = SECRET
+        self.pravoc("plan", "-out=saved")
+        for view in ("-markdown", "-html"):
+            self.assertNotIn(SECRET, self.out("show", view, "saved"))
+
+    def test_a_preview_refuses_a_leak(self):
+        self.write("main.cue", (SERVICE % "").replace("#Env", "#SecretEnv"))
+        self.fails_with("ephemeral-in-resource", "plan", "./...")
+
     def test_an_input_is_judged_by_its_variable(self):
         self.says("check -all", "secret-stays-in-state")
         self.assertIn(SECRET, self.out("plan", "-out=saved"))
@@ -53,6 +64,22 @@ class SecretInputs(ProjectCase):
         self.pravoc("state", "rm", "service")
         self.assertNotIn("pravo.state", self.untracked())
         self.assertEqual(self.read(".gitignore"), "*.log\n/pravo.state*.backup\n")
+
+    def test_git_ignores_the_state_of_an_environment(self):
+        self.write("main.cue", SERVICE % "" + "_stage: string @tag(stage)\n")
+        self.write("pravoc.hcl", 'workspace_tag = "stage"\n')
+        self.apply("-t", "stage=dev")
+        self.apply("-t", "stage=dev", DB_PASSWORD="rotated")
+        self.assertTrue((self.path / "pravo.state.d/dev/pravo.state.backup").exists())
+        self.assertNotIn("dev/pravo.state", self.untracked())
+
+    def test_a_private_state_stays_private(self):
+        self.apply()
+        subprocess.run(["chmod", "-R", "go-rwx", "pravo.state"], cwd=self.path, check=True)
+        self.write("main.cue", SERVICE % "" + "added: $tf.#Resource.terraform_data\n")
+        self.apply(DB_PASSWORD="rotated")
+        files = [self.path / "pravo.state.backup", *(self.path / "pravo.state").rglob("*")]
+        self.assertEqual([file for file in files if file.stat().st_mode & 0o077], [])
 
     def test_a_committed_state_stays_visible(self):
         self.apply()
