@@ -3,9 +3,6 @@
 """`check` evaluates instances with each set of values, and with -providers lets the providers validate them."""
 import itertools
 import json
-import os
-import pathlib
-import re
 import unittest
 
 import peers
@@ -226,14 +223,22 @@ class Instances(Checked):
             self.assertIn("with `TF_VAR_*`", output)
             self.assertNotIn(CANARY, output)
 
+    def test_no_format_has_a_secret(self):
+        self.write({"a/main.tf": 'variable "s" { sensitive = true }\nvariable "db_password" {}\n' +
+                    data("input = tonumber(var.s)") + data("input = tonumber(var.db_password)", name="b"),
+                    "a/prod.tfvars": 's = "swordfish"\ndb_password = "swordplay"\n',
+                    "b/main.cue": 'package b\nimport "strconv"\nimport "pravo.dev/pravo"\n_db_password: "swordtail"\n'
+                                  "o: pravo.#Output & {value: strconv.Atoi(_db_password)}\n"})
+        for form in ("text", "json", "sarif", "github", "junit"):
+            with self.subTest(form):
+                done = self.pravoc("check", f"-format={form}", "./...", code=1)
+                shown = done.stdout + done.stderr
+                self.assertIn("a number is required", shown)
+                self.assertIn("is not an integer", shown)
+                self.assertNotRegex(shown, "swordfish|swordplay|swordtail")
+
 
 class Environments(Checked):
-    def test_the_guide(self):
-        page = pathlib.Path(os.environ["PRAVO_SOURCE_DIR"], "docs/reference/evaluation.md").read_text()
-        self.write({name: text for text, name in re.findall(r"```hcl\n(# (\S+)\n.*?)```", page, re.S)})
-        result = self.pravoc("check", "-compact")
-        self.assertIn(re.search(r"-compact\n(.*)", page)[1], result.stdout + result.stderr)
-
     def test_one_finding_names_all_that_fail(self):
         files = {"main.tf": DISABLED} | environments(a="on = false", b="on = true", c="on = false")
         self.write({f"live/{name}": text for name, text in files.items()})

@@ -196,6 +196,21 @@ def files_that_stay(root):
     expect("a new error is told", answer.returncode == 1 and "no file was changed" in answer.stderr, answer)
 
 
+def links_and_modes(root):
+    project = Sources(root, {"shared/a.txt": QUOTED})
+    link = project.path / "a.tf"
+    link.symlink_to("shared/a.txt")
+    link.chmod(0o640)
+    with open(link) as reader:
+        answer = project.check("-fix")
+        expect("a reader keeps the old file", reader.read() == QUOTED != link.read_text(), answer)
+    expect("the link and the mode stay", link.is_symlink() and link.stat().st_mode & 0o777 == 0o640, answer)
+    project = Sources(root, {"a/main.tf": "", "b/main.tf": QUOTED})
+    (project.path / "a/link.tf").symlink_to("../b/main.tf")
+    answer = project.check("-fix", "a")
+    expect("no fix follows a link out of the directory", project.read("b/main.tf") == QUOTED, answer)
+
+
 def changed_meanwhile(root):
     """The variable file is a pipe, which holds each check until the test has had its turn."""
     project = Sources(root, {"a.tf": UNUSED, "b.tf": QUOTED})
@@ -266,7 +281,7 @@ def random_locals(root):
 
 def body(root):
     for part in (safe_fixes, unsafe_fixes, locals_that_stay, files_that_stay, changed_meanwhile, previews,
-                 comments_that_stay, skipped_blocks, masks, random_locals):
+                 comments_that_stay, skipped_blocks, masks, links_and_modes, random_locals):
         part(root)
 
 

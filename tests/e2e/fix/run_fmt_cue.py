@@ -67,6 +67,17 @@ class WithCue(Format):
         self.assertEqual(self.fmt(*kept[:3]).stderr.count("note: skipped"), 3)
         self.assertEqual({self.project.read(name) for name in kept}, {PLAIN})
 
+    def test_links_and_modes_stay(self):
+        self.project.write("shared/a.cue", "package site\n\na:    1\n")
+        link = self.project.path / "a.cue"
+        link.symlink_to("shared/a.cue")
+        link.chmod(0o640)
+        with open(link) as reader:
+            self.fmt()
+            self.assertIn("a:    1", reader.read())
+        self.assertIn("a: 1", link.read_text())
+        self.assertEqual((link.is_symlink(), link.stat().st_mode & 0o777), (True, 0o640))
+
     def test_a_result_that_does_not_parse(self):
         source = 'package site\n\nimport ("strings", "list")\n\na: strings.Join(list.Repeat(["a"], 2), "")\n'
         self.project.write("a.cue", source)
