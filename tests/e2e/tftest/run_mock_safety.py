@@ -62,10 +62,23 @@ def problems(path, seed):
     return [f"seed {seed}: {problem}\n{text}{log}" for problem in found], log.count("end create")
 
 
+def problems_of_imports(work):
+    """The clean-up destroys an imported object, unless its resource is overridden."""
+    module = (requires("ledger") + resource("ledger_object", "a", label='"a"', generation="0", setting="0") +
+              block("import", to="ledger_object.a", id='"bystander"'))
+    for name, overrides in (("imported", ""), ("overridden", override("ledger_object.a", TAKEN_ID))):
+        files = {"main.tf": module, "a.tftest.hcl": overrides + run("a"), "objects/bystander": BYSTANDER}
+        project = Project(pathlib.Path(work, name), files, built("PRAVOC_WITH_TEST_PROVIDER"))
+        project.run("test")
+        if (project.path / "objects/bystander").exists() != bool(overrides):
+            yield f"the {name} object was {'destroyed' if overrides else 'kept'}"
+
+
 def main():
     first, count = map(int, sys.argv[1:] or (1, 50))
     failures, created = [], 0
     with tempfile.TemporaryDirectory() as work:
+        failures += problems_of_imports(work)
         for seed in range(first, first + count):
             found, objects = problems(pathlib.Path(work, str(seed)), seed)
             failures += found
