@@ -109,6 +109,24 @@ def moments(work: Directory) -> None:
     work.says("apply saved", "1 destroyed")
 
 
+def saved_refusals(work: Directory) -> None:
+    work.write("rules/rule.cue", 'resource_changes: [...{change: after: content: "a"}]\n')
+    for roots in ("", "./..."):
+        expect_no_secret("plan", work.says(f"plan -policy=rules -out=refused {roots}", "policy-refused", code=1))
+        for form in ("-summary", "-markdown", "-html"):
+            expect_no_secret(form, work.says(f"show {form} refused", "policy-refused", code=None))
+        work.says("apply refused", "plan-incomplete", code=1)
+
+
+def deployments_and_refresh(work: Directory) -> None:
+    work.says("plan -out=changes ./...")
+    work.write("policy/none.cue", "@pravo(policy)\n\nerrored: true\n")
+    for command in ("apply changes", "apply -auto-approve ./...", "refresh"):
+        work.says(command, "policy-refused", code=1)
+    expect("nothing was created", not (work.path / "note.txt").exists(), "it was")
+    work.remove("policy/none.cue")
+
+
 def beside_terraform(work: Directory) -> None:
     for policy in ('variables: password: value: "a"', 'configuration: root_module: variables: password: default: "a"'):
         work.write("rules/rule.cue", policy + "\n")
@@ -136,6 +154,8 @@ def body(directory: str) -> None:
         rules(work, address)
         other_sections(work)
         moments(work)
+        saved_refusals(work)
+        deployments_and_refresh(work)
         own(work)
 
 

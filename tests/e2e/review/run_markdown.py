@@ -58,6 +58,21 @@ class Markdown(Case):
         self.assertIn('terraform_data.each["` @team `"]', comment.code)
         self.assertNotRegex(comment.source, "[\x00-\x08\x0b-\x1f\u202e]|not-shown")
 
+    def test_text_of_several_roots_stays_in_code(self):
+        work = plans.Directory(self.home, "roots")
+        for root in ("@team", "**b**"):
+            work.write(f"{root}/main.tf", plans.data("a", 'for_each = toset(["` @team `"])', "input = each.key"))
+        comment = Comment(work.out("plan", "-markdown", "./..."))
+        self.assertIn("@team", "".join(comment.code))
+        self.assertNotRegex(comment.prose, r"[@`*]")
+
+    def test_several_roots_share_the_size_limit(self):
+        work = plans.Directory(self.home, "roots")
+        work.write({f"{root}/main.tf": plans.data("a", "count = 700") for root in "abc"})
+        for source in (work.out("plan", "-markdown", "./..."), work.plan("./...").show("-markdown")):
+            self.assertLess(len(source.encode()), 60_000)
+            self.assertIn("of 2100", Comment(source).prose)
+
     def test_specification(self):
         work = plans.specification(self.home)
         self.assertRegex(Comment(work.show("-markdown")).source,
