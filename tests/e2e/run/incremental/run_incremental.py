@@ -103,6 +103,11 @@ class Reads(Incremental):
         for reads in (["item a", "item b", "item c", "kind k"], []):
             self.assertEqual((self.changes(), self.calls()), ({}, reads))
 
+    def test_a_rename_gets_a_proposed_move(self):
+        self.converge(item("a", "a"))
+        self.write(item("b", "a"))
+        self.says("plan -incremental", "from = depot_item.a", "to   = depot_item.b")
+
     def test_local_files_are_always_read(self):
         text = ('data "local_file" "f" { filename = "f.txt" }\n' +
                 item("a", "a", "size = length(data.local_file.f.content)"))
@@ -160,6 +165,13 @@ class Cache(Incremental):
             damage()
             for unread in (0, 4):
                 self.assertEqual((self.changes(), self.graph["unread"]), ({}, unread))
+
+    def test_a_state_command_costs_one_full_plan(self):
+        self.converge(chain())
+        self.pravoc("state", "mv", "depot_item.d", "depot_item.e")
+        self.pravoc("state", "mv", "depot_item.e", "depot_item.d")
+        for unread in (0, 4):
+            self.assertEqual((self.changes(), self.graph["unread"]), ({}, unread))
 
     def test_it_serves_another_checkout(self):
         self.converge(chain())
