@@ -7,13 +7,15 @@ usage() {
 usage: install.sh [--from LOCATION] [--prefix DIR] [--as NAME]... [--sha256 CHECKSUM]
 
   --from    the URL or directory with a release's SHA256SUMS and tarballs (default: $PRAVO_RELEASE_URL)
-  --prefix  installs DIR/lib/pravoc-VERSION-linux-MACHINE, and links DIR/bin/pravoc to it (default: ~/.local)
+  --prefix  installs DIR/lib/pravoc-VERSION-linux-MACHINE, and links DIR/bin/pravoc to it (default: ~/.local);
+            the man page and the shell completions are linked in DIR/share
   --as      also links DIR/bin/NAME; NAME is terraform or tofu
   --sha256  the checksum that the tarball must have, whatever SHA256SUMS says
 TEXT
 }
 
-die() { printf 'install.sh: %s\n' "$*" >&2; exit 1; }
+warn() { printf 'install.sh: %s\n' "$*" >&2; }
+die() { warn "$@"; exit 1; }
 
 # fetch NAME: copies a file of the release into $work. The location may hold a password, so it is not printed.
 fetch() {
@@ -92,4 +94,15 @@ for link in $links; do
   ln -sfn "$target" "$prefix/bin/$link"
   printf 'installed %s as %s\n' "$name" "$prefix/bin/$link"
   [ "$(command -v "$link")" = "$prefix/bin/$link" ] || printf 'to run it as %s, put %s first in PATH\n' "$link" "$prefix/bin"
+done
+
+# pravoc works without these links, so a failure is only reported.
+for file in man/man1/pravoc.1 bash-completion/completions/pravoc zsh/site-functions/_pravoc \
+  fish/vendor_completions.d/pravoc.fish; do
+  link=$prefix/share/$file
+  if [ -e "$link" ] && ! readlink "$link" | grep -q "/lib/pravoc-[^/]*/share/$file\$"; then
+    warn "kept $link, which is not a link to a release of pravoc"
+  elif ! { mkdir -p "${link%/*}" && ln -sfn "$prefix/lib/$name/share/$file" "$link"; }; then
+    warn "cannot link $link"
+  fi
 done

@@ -6,6 +6,7 @@ import functools
 import hashlib
 import http.server
 import json
+import os
 import pathlib
 import re
 import shutil
@@ -15,18 +16,22 @@ import unittest
 
 from installed import BUILD, SOURCE, pack
 
-from harness import Case, peers
+import pages
+from harness import Case, failures, peers
 
 ROOT = 'resource "terraform_data" "a" {}\n'
 WRONG = "0" * 64
+MAN_PAGE = "man/man1/pravoc.1"
+COMPLETIONS = ("bash-completion/completions/pravoc", "zsh/site-functions/_pravoc",
+               "fish/vendor_completions.d/pravoc.fish")
 # Other people's actions need the network: a command stands for each.
 STAND_INS = {"github/codeql-action/upload-sarif@v4": "grep -q '\"2.1.0\"' pravoc.sarif && echo uploaded-log",
              "hashicorp/setup-terraform@v3": f'echo "{peers.DIRECTORY}/terraform/bin" >>"$GITHUB_PATH"'}
 
 
 def workflows():
-    pages = "".join(page.read_text() for page in (SOURCE / "docs/guide").glob("*.md"))
-    return {name: text for text, name in re.findall(r"```yaml\n(name: (\w+)\n.*?)```", pages, re.S)}
+    guide = "".join(page.read_text() for page in (SOURCE / "docs/guide").glob("*.md"))
+    return {name: text for text, name in re.findall(r"```yaml\n(name: (\w+)\n.*?)```", guide, re.S)}
 
 
 class Files(http.server.SimpleHTTPRequestHandler):
@@ -53,6 +58,7 @@ class Setup(Case):
         super().setUp()
         self.publish(self.checksum)
         self.bin = self.home / ".local/bin"
+        self.share = self.home / ".local/share"
 
     def publish(self, checksum):
         (self.release / "SHA256SUMS").write_text(
@@ -68,6 +74,33 @@ class Setup(Case):
         for name, says in (("pravoc", "pravoc"), ("terraform", "Terraform v"), ("tofu", "OpenTofu v")):
             self.project.says("version", says, program=self.bin / name)
         self.assertEqual(len(list(self.home.glob(".local/lib/*"))), 1)
+
+    def test_the_script_does_what_the_guide_shows(self):
+        reader = pages.Reader(self.home, pages.NO_SERVER, self.project.environment)
+        shutil.copy(SOURCE / "tools/package/install.sh", shutil.copytree(self.release, reader.directory / "build"))
+        reader.follow(SOURCE / "docs/guide/installing.md")
+        self.assertFalse(failures)
+        self.assertEqual([path for _, _, names in os.walk(self.home / ".local") for path in names], [])
+
+    def test_the_script_links_the_man_page_and_the_completions(self):
+        earlier = self.home / ".local/lib/pravoc-0.0.1-linux-other/share" / MAN_PAGE
+        for page in (earlier, self.share / MAN_PAGE):
+            page.parent.mkdir(parents=True)
+        earlier.touch()
+        (self.share / MAN_PAGE).symlink_to(earlier)
+        self.install(f"--from {self.release}")
+        unpacked = (self.bin / "pravoc").resolve().parents[1]
+        for name in (MAN_PAGE, *COMPLETIONS):
+            self.assertEqual((self.share / name).resolve(strict=True), unpacked / "share" / name)
+
+    def test_the_script_keeps_the_files_of_the_user_in_share(self):
+        own = self.share / COMPLETIONS[0]
+        own.parent.mkdir(parents=True)
+        own.write_text("mine")
+        (self.share / "man").write_text("not a directory")
+        self.install(f"--from {self.release}", f"kept {own}", "cannot link")
+        self.assertEqual(own.read_text(), "mine")
+        self.assertTrue((self.share / COMPLETIONS[-1]).exists())
 
     def test_the_script_installs_nothing_after_an_error(self):
         for options, message in (("", "--from or PRAVO_RELEASE_URL"), ("--sha256=", "needs a value"),
