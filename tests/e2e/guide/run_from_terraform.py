@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
-# ctest-labels: services
-# ctest-timeout: 600
-"""Follows docs/guide/from-terraform.md against moto_server, with Terraform 1.15.
+# ctest-labels: terraform
+"""Follows docs/guide/from-terraform.md against moto_server, with Terraform 1.15 and OpenTofu.
 
 A command "in a second terminal" is left at its question, until a block after "answer `WORD`" shows how it ends.
 """
@@ -36,8 +35,16 @@ class Reader(pages.Reader):
 
     def run_workflow(self):
         init, compare = re.findall("- run: (.*)", (self.directory / ".github/workflows/compare.yml").read_text())
-        for root in ("network", "app"):
-            self.run(f"ROOT={root} && rm -r $ROOT/.terraform && {init} && {compare}", f"...{root}: equal...")
+        download = "pravoc -chdir=app state pull"
+        before = self.run(download, "...serial...")
+        self.run(f"rm -r app/.terraform && {init} && {compare}", "...app: equal...")
+        expect("compare leaves the state as it is", self.run(download, "...") == before, before)
+
+    def hold_the_lock_with_terraform(self):
+        """The page shows only the other direction."""
+        self.enter("in a second terminal", "$ terraform -chdir=app apply\n...Enter a value:")
+        self.run("pravoc -chdir=app plan", "error: ... [state-locked] = note: held by ... for OperationTypeApply...")
+        self.enter("answer `yes`", "...1 changed...")
 
     def ask(self, command, shown):
         process = self.start(command, subprocess.PIPE)
@@ -59,10 +66,12 @@ def body(directory):
         url = f"http://127.0.0.1:{server.port}"
         # A request that ignored AWS_ENDPOINT_URL would end at moto as well.
         environment = {**peers.environment(), "HTTPS_PROXY": url, "https_proxy": url, "TF_CLI_ARGS": "-no-color"}
-        reader = Reader(pathlib.Path(directory), url, environment, terraform=terraform)
+        reader = Reader(pathlib.Path(directory), url, environment, terraform=terraform, tofu=peers.program("tofu"))
         try:
             reader.follow(PAGE)
-            reader.run_workflow()
+            if not failures:
+                reader.run_workflow()
+                reader.hold_the_lock_with_terraform()
         finally:
             if reader.waiting:
                 reader.waiting[1].kill()
