@@ -93,6 +93,20 @@ def refusals(base):
                 expect(f"{what}: {command}: as Terraform", answer.returncode == theirs.returncode, theirs)
 
 
+def changed_package_of_a_specification(base):
+    place = Place(base, "specification", ("1.1.0",), CONFIGURATION)
+    (place.path / "main.tf").unlink()
+    (place.path / "main.cue").write_text('package a\nimport "pravo.dev/providers/hashicorp/fake"\n'
+                                         'p: fake.#Provider\na: p.#Resource.fake_object & {name: "a"}\n')
+    answer = place.run("plan", "-out=p")
+    expect("specification: is planned", answer.returncode == 0, answer)
+    change_program(place.path)
+    for command in ("plan", "plan ./...", "apply p"):
+        answer = place.run(*command.split())
+        expect(f"specification: {command}", answer.returncode == 1 and "do not match the checksums" in answer.stderr
+               and not place.objects(), answer)
+
+
 def remembered(base):
     """The checksum of a package is remembered for as long as none of its files changes."""
     place = Place(base, "remembered", ("1.1.0",), CONFIGURATION)
@@ -258,6 +272,7 @@ def body(base):
         expect("terraform-provider-fake is built", False, str(PLUGIN))
         return
     refusals(base)
+    changed_package_of_a_specification(base)
     remembered(base)
     advice(base)
     saved_plans(base)

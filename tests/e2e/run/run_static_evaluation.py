@@ -207,6 +207,12 @@ class Backends(ProjectCase):
         self.refused("backend-changed", "apply", "p")
         self.tofu("plan", "-var=e=b", "-detailed-exitcode")
 
+    def test_an_invalid_value_selects_no_state(self):
+        rule = block("validation", 'condition = var.e == "a"', 'error_message = "no"')
+        self.write(self.read("main.tf").replace(block('variable "e"'), block('variable "e"', rule)))
+        self.refused("not-static", "init", "-var=e=b")
+        self.assertFalse((self.path / ".terraform").exists())
+
     def test_commands_take_values(self):
         self.write({"e.tfvars": 'e = "a"\n'})
         self.apply("-var=e=a")
