@@ -126,6 +126,11 @@ class Equal(CompareCase):
                                        TG_TF_PATH=str(self.project.link("terraform")))
             self.assertIn(": equal", through.stdout + through.stderr)
 
+    def test_options_of_plan_that_it_cannot_use(self):
+        self.project.write("a/main.tf", data("a"))
+        self.project.says(f"compare -with={TERRAFORM} -timings a", "-timings has no effect", "a: equal")
+        self.project.says("compare -generate-moves-out=m.tf a", "does not accept -generate-moves-out", code=1)
+
     def test_several_roots(self):
         self.project.write({"a/main.tf": data("a"), "b/main.tf": 'module "m" { source = "../modules/m" }\n',
                             "modules/m/main.tf": data("m"), "modules/unused/main.tf": 'variable "v" {}\n'})

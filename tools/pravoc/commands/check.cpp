@@ -16,6 +16,7 @@
 #include "tools/driver/check/find_roots.h"
 #include "tools/pravoc/formats/check_output.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/check_report.h"
 #include "tools/pravoc/ui/fix_report.h"
@@ -113,31 +114,47 @@ void add_check_command(CLI::App& app, Session& session) {
   command->add_option(
       "DIR", options->directories,
       "Directories to check (default: the current directory); DIR/... selects every root module in and below DIR");
-  command->add_flag("--json", options->json, "Print the result in the format of `terraform validate -json`");
+  command->add_flag("--json", options->json, "Print the result in the format of `terraform validate -json`")
+      ->group(kOutputOptions);
   auto* format = command->add_option("--format", options->output.format, "Output format (default: text)")
                      ->check(CLI::IsMember({"text", "json", "sarif", "github", "junit"}))
-                     ->type_name("FORMAT");
+                     ->type_name("FORMAT")
+                     ->group(kOutputOptions);
   command->add_option("--baseline", options->output.baseline, "Suppress the findings that are recorded in this file")
-      ->type_name("FILE");
-  command->add_flag("--update-baseline", options->output.update_baseline,
-                    "Record the current findings in the file of -baseline, and remove those that are fixed");
-  command->add_flag("--fix", options->fix.values,
-                    "Apply the safe fixes; -fix=ID,... applies those of these diagnostics instead, even if not safe");
+      ->type_name("FILE")
+      ->group(kOutputOptions);
+  command
+      ->add_flag("--update-baseline", options->output.update_baseline,
+                 "Record the current findings in the file of -baseline, and remove those that are fixed")
+      ->group(kOutputOptions);
+  command
+      ->add_flag("--fix", options->fix.values,
+                 "Apply the safe fixes; -fix=ID,... applies those of these diagnostics instead, even if not safe")
+      ->group(kFixOptions);
   command
       ->add_option("--rotate", options->fix.rotate,
                    "Let -fix=secret-in-state give this generated secret a new value; may be repeated")
       ->type_name("ADDRESS")
-      ->allow_extra_args(false);
-  command->add_flag("--diff", options->fix.diff, "Print what -fix would change, and write nothing");
-  command->add_flag("--compact", options->compact, "Print one line per diagnostic, for editors and scripts");
-  command->add_flag("--all", options->all, "List every finding; by default, frequent minor warnings are only counted");
-  command->add_flag("--as-module", options->root.as_module,
-                    "Check the directories as modules that another configuration calls, not as root modules");
-  command->add_flag("--prove", options->root.prove,
-                    "List every location that each secret can reach, and the parties trusted with it");
-  command->add_flag("--providers", options->root.ask_providers,
-                    "Let the installed providers validate each instance; needs `init`, but no credentials");
-  command->add_flag("--strict", options->strict, "Exit with an error if there are warnings");
+      ->allow_extra_args(false)
+      ->group(kFixOptions);
+  command->add_flag("--diff", options->fix.diff, "Print what -fix would change, and write nothing")->group(kFixOptions);
+  command->add_flag("--compact", options->compact, "Print one line per diagnostic, for editors and scripts")
+      ->group(kOutputOptions);
+  command->add_flag("--all", options->all, "List every finding; by default, frequent minor warnings are only counted")
+      ->group(kOutputOptions);
+  command
+      ->add_flag("--as-module", options->root.as_module,
+                 "Check the directories as modules that another configuration calls, not as root modules")
+      ->group(kMainOptions);
+  command
+      ->add_flag("--prove", options->root.prove,
+                 "List every location that each secret can reach, and the parties trusted with it")
+      ->group(kMainOptions);
+  command
+      ->add_flag("--providers", options->root.ask_providers,
+                 "Let the installed providers validate each instance; needs `init`, but no credentials")
+      ->group(kMainOptions);
+  command->add_flag("--strict", options->strict, "Exit with an error if there are warnings")->group(kMainOptions);
   command
       ->add_option("--schemas", options->schema_files,
                    "Read provider schemas from this output file of `providers schema -json`; may be repeated")

@@ -19,6 +19,7 @@
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/formats/compare_output.h"
 #include "tools/pravoc/options/environment_option.h"
+#include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/target_files.h"
 #include "tools/pravoc/process/bundle.h"
@@ -31,20 +32,25 @@ namespace {
 struct CompareOptions : RunOptions {
   std::string peer;
   std::vector<std::string> directories;
+  std::vector<RunFlag> flags;
 };
 
-constexpr std::string_view kOptionsOfBoth[] = {"destroy", "invoke",       "lock-timeout", "parallelism",
-                                               "refresh", "refresh-only", "replace",      "state"};
-constexpr std::string_view kOptionsOfPravoc[] = {
-    "deprecation", "eager-ephemeral", "incremental",       "lazy-ephemeral", "minimal-refresh",
-    "policy",      "preflight",       "preflight-timeout", "allow-destroy",  "strict"};
-
-std::vector<std::string> given_options(const CLI::App& command, std::span<const std::string_view> names) {
+std::vector<std::string> given_options(const CompareOptions& options, Forwarding forwarding) {
   std::vector<std::string> out;
-  for (const std::string_view name : names)
-    for (const std::string& value : command.get_option(fmt::format("--{}", name))->results())
-      out.push_back(fmt::format("-{}={}", name, value));
+  for (const RunFlag& flag : options.flags)
+    for (const std::string& value : flag.option->results())
+      if (flag.forwarding == forwarding) out.push_back(fmt::format("-{}={}", flag.option->get_single_name(), value));
   return out;
+}
+
+void report_unusable_options(const CompareOptions& options, Session& session) {
+  for (const auto& [option, forwarding] : options.flags) {
+    if (option->count() == 0 || option->results().back().empty()) continue;
+    if (forwarding == Forwarding::Refused)
+      throw CLI::ValidationError("`compare` writes no file, so it does not accept -" + option->get_single_name());
+    if (forwarding == Forwarding::Unused)
+      session.err().write(fmt::format("warning: -{} has no effect on `compare`\n", option->get_single_name()));
+  }
 }
 
 // A pipe can be read only once, so the programs get a copy.
@@ -58,8 +64,7 @@ std::string variable_argument(const frontend::VarArgument& argument, std::vector
   return "-var-file=" + copies.emplace_back(*text).path();
 }
 
-compare::CompareRequest make_compare_request(const CLI::App& command, const CompareOptions& options,
-                                             std::vector<compare::MemoryFile>& copies) {
+compare::CompareRequest make_compare_request(const CompareOptions& options, std::vector<compare::MemoryFile>& copies) {
   compare::CompareRequest request;
   std::error_code ignored;
   request.pravoc = own_executable();
@@ -69,8 +74,8 @@ compare::CompareRequest make_compare_request(const CLI::App& command, const Comp
     request.peer = std::filesystem::absolute(resolve_before_chdir({}, request.peer), ignored);
   for (const frontend::VarArgument& argument : options.variables)
     request.variables.push_back(variable_argument(argument, copies));
-  request.own_options = given_options(command, kOptionsOfPravoc);
-  request.shared_options = given_options(command, kOptionsOfBoth);
+  request.own_options = given_options(options, Forwarding::ToPravoc);
+  request.shared_options = given_options(options, Forwarding::ToBoth);
   if (!options.lock) request.shared_options.emplace_back("-lock=false");
   // With the addresses of -target-file, which Terraform lacks.
   for (const std::string& address : options.targets) request.shared_options.push_back("-target=" + address);
@@ -97,9 +102,9 @@ std::vector<std::pair<std::string, std::string>> compared_environments(const std
   return out;
 }
 
-void run_compare(const CLI::App& command, const CompareOptions& options, Session& session) {
+void run_compare(const CompareOptions& options, Session& session) {
   std::vector<compare::MemoryFile> copies;
-  const compare::CompareRequest request = make_compare_request(command, options, copies);
+  const compare::CompareRequest request = make_compare_request(options, copies);
   const compare::ComparedRoots selection = compare::select_roots(options.directories);
   const InterruptWatch interrupts;
   RootComparisons results;
@@ -131,19 +136,20 @@ void add_compare_command(CLI::App& app, Session& session) {
   command->add_option("DIR", options->directories,
                       "Initialized roots (default: .); DIR/... selects every root in and below DIR");
   command->add_option("--with", options->peer, "The program to compare with (default: `terraform` or `tofu`)")
-      ->type_name("PROGRAM");
+      ->type_name("PROGRAM")
+      ->group(kMainOptions);
   const VariableOptions variables(*command);
-  add_run_flags(*command, RunCommand::Plan, *options);
+  options->flags = add_run_flags(*command, RunCommand::Plan, *options);
   command->get_option("--json")->description("Print the result as JSON");
-  for (const char* name : {"--out", "--generate-config-out", "--detailed-exitcode", "--input"})
-    command->get_option(name)->group("");
-  command->callback([command, options, variables, &session] {
-    if (!options->out.empty() || !options->generate_config.empty() || !options->generate_moves.empty())
-      throw CLI::ValidationError("`compare` writes no file, so it accepts neither -out nor -generate-config-out");
+  for (const auto& [option, forwarding] : options->flags)
+    if (forwarding == Forwarding::Refused || forwarding == Forwarding::Unused) option->group(kHiddenOptions);
+  for (const char* name : {"--detailed-exitcode", "--input"}) command->get_option(name)->group(kHiddenOptions);
+  command->callback([options, variables, &session] {
+    report_unusable_options(*options, session);
     refuse_contradictions(RunCommand::Plan, *options);
     options->variables = variables.values();
     read_target_files(*options);
-    run_compare(*command, *options, session);
+    run_compare(*options, session);
   });
 }
 

@@ -28,6 +28,7 @@
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
 #include "tools/pravoc/options/help.h"
+#include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/terminal/program_name.h"
@@ -298,36 +299,45 @@ void add_init_options(CLI::App& command, InitOptions& options) {
   command.add_option("DIR", options.roots, "DIR/... initializes every root in and below DIR, in each environment")
       ->check([](const std::string& text) { return text == "..." || text.ends_with("/...") ? "" : "no pattern"; });
   add_root_selection(command, options.since, options.only);
-  command.add_flag("--upgrade", options.upgrade, "Install the newest versions that the configuration allows");
+  command.add_flag("--upgrade", options.upgrade, "Install the newest versions that the configuration allows")
+      ->group(kInstallationOptions);
   command
       .add_option("--lockfile", options.lockfile,
                   "Lock file mode; `readonly` fails if the provider selections would change")
-      ->type_name("MODE");
+      ->type_name("MODE")
+      ->group(kInstallationOptions);
   command
       .add_option("--plugin-dir", options.plugin_directories,
                   "Install providers only from this directory; may be repeated")
       ->type_name("DIR")
-      ->allow_extra_args(false);
+      ->allow_extra_args(false)
+      ->group(kInstallationOptions);
   command
       .add_option("--from-module", options.from_module,
                   "Copy this module into the working directory first; the directory must be empty")
-      ->type_name("SOURCE");
-  add_switch(command, "--backend", options.backend, "Skip backend initialization and do not read the state");
+      ->type_name("SOURCE")
+      ->group(kInstallationOptions);
+  add_switch(command, "--backend", options.backend, "Skip backend initialization and do not read the state")
+      ->group(kStateOptions);
   command
       .add_option("--backend-config", options.arguments,
                   "Additional backend configuration, as NAME=VALUE or a file; may be repeated")
       ->type_name("ARGUMENT")
-      ->allow_extra_args(false);
-  add_switch(command, "--get", options.get, "Do not download modules");
+      ->allow_extra_args(false)
+      ->group(kStateOptions);
+  add_switch(command, "--get", options.get, "Do not download modules")->group(kInstallationOptions);
   command
       .add_option("--test-directory", options.test_directory,
                   "Additional directory to search for test files (default: tests)")
       ->type_name("DIR");
-  command.add_flag("--json", options.json, "Print progress as JSON, one object per line");
+  command.add_flag("--json", options.json, "Print progress as JSON, one object per line")->group(kOutputOptions);
   add_switch(command, "--input", options.input, "Do not ask for variables, backend arguments, a workspace or approval");
-  command.add_flag("--reconfigure", options.reconfigure, "Use the new backend configuration without migrating state");
-  command.add_flag("--migrate-state", options.migrate, "Use the new backend configuration and migrate existing state");
-  command.add_flag("--force-copy", options.force_copy, "Migrate without asking, and overwrite a different state");
+  command.add_flag("--reconfigure", options.reconfigure, "Use the new backend configuration without migrating state")
+      ->group(kStateOptions);
+  command.add_flag("--migrate-state", options.migrate, "Use the new backend configuration and migrate existing state")
+      ->group(kStateOptions);
+  command.add_flag("--force-copy", options.force_copy, "Migrate without asking, and overwrite a different state")
+      ->group(kStateOptions);
   command.add_flag("--ignore-remote-version", options.ignore_remote_version,
                    "Ignored; it concerns only the `remote` backend and HCP Terraform");
   add_tag_option(command, options.tags);

@@ -104,9 +104,9 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
     if (!only.empty() && only != row.name) continue;
     auto* command = app.add_subcommand(std::string(row.name), std::string(row.what));
     auto options = std::make_shared<RunOptions>();
+    add_run_flags(*command, row.kind, *options);
     VariableOptions variables(*command);
     add_tag_option(*command, options->tags);
-    add_run_flags(*command, row.kind, *options);
     if (row.kind == RunCommand::Plan) add_preview_flags(*command, *options);
     if (row.kind != RunCommand::Import && row.kind != RunCommand::Recover)
       add_show_sensitive_flag(*command, session.display);

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/terminal/terminal.h"
 
 namespace pravo::cli {
@@ -223,7 +224,8 @@ void set_expression_apart(const CLI::App& app, std::vector<std::string>& argumen
 void add_tag_option(CLI::App& command, std::vector<std::string>& tags) {
   command.add_option("-t", tags, "Set a tag of a specification; may be repeated")
       ->type_name("NAME=VALUE")
-      ->allow_extra_args(false);
+      ->allow_extra_args(false)
+      ->group(kMainOptions);
 }
 
 void add_workspace_tag_option(CLI::App& command, std::vector<std::string>& tags) {
@@ -260,11 +262,13 @@ VariableOptions::VariableOptions(CLI::App& command) : state_(std::make_shared<St
   state_->command = &command;
   state_->var = command.add_option("--var", state_->vars, "Set an input variable of the root module; may be repeated")
                     ->type_name("NAME=VALUE")
-                    ->allow_extra_args(false);
+                    ->allow_extra_args(false)
+                    ->group(kMainOptions);
   state_->file =
       command.add_option("--var-file", state_->files, "Read input variable values from this file; may be repeated")
           ->type_name("FILE")
-          ->allow_extra_args(false);
+          ->allow_extra_args(false)
+          ->group(kMainOptions);
 }
 
 std::vector<frontend::VarArgument> VariableOptions::values() const {

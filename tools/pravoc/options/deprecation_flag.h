@@ -10,7 +10,7 @@
 namespace pravo::cli {
 
 // `scope` must live as long as the parser.
-inline void add_deprecation_flag(CLI::App& command, DeprecationScope& scope) {
+inline CLI::Option* add_deprecation_flag(CLI::App& command, DeprecationScope& scope) {
   auto set_scope = [&scope](const std::string& text) {
     if (text == "module:all")
       scope = DeprecationScope::All;
@@ -21,7 +21,7 @@ inline void add_deprecation_flag(CLI::App& command, DeprecationScope& scope) {
     else
       throw CLI::ValidationError("-deprecation must be module:all, module:local or module:none");
   };
-  command
+  return command
       .add_option_function<std::string>(
           "--deprecation", set_scope,
           "Modules whose deprecated variables and outputs are reported (default: module:all)")

@@ -8,6 +8,7 @@
 
 #include "tools/pravoc/options/run_flags.h"
 
+#include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/options/optional_flag.h"
 
 namespace pravo::cli {
@@ -41,29 +42,30 @@ void add_summary_flag(CLI::App& command, Display& display) {
     }
     display.summary = true;
   };
-  command.add_flag_callback("--summary", choose, "Print one line for each change of the plan, without values");
+  command.add_flag_callback("--summary", choose, "Print one line for each change of the plan, without values")
+      ->group(kMainOptions);
 }
 
 }  // namespace
 
 void add_display_flags(CLI::App& app, Display& display) {
-  const std::string hidden;
-  const std::string listed = "Options";
-  add_diagnostic_flags(app, display, hidden);
-  add_concise_flag(app, display, hidden);
+  add_diagnostic_flags(app, display, kHiddenOptions);
+  add_concise_flag(app, display, kHiddenOptions);
   for (CLI::App* command : app.get_subcommands([](CLI::App*) { return true; })) {
     const std::string& name = command->get_name();
     const bool runs = is_run_command(name) || name == "import";
     if (runs || name == "init" || name == "validate" || name == "console")
-      add_diagnostic_flags(*command, display, listed);
+      add_diagnostic_flags(*command, display, kOutputOptions);
     if (name == "plan" || name == "show") add_summary_flag(*command, display);
-    if (runs) add_concise_flag(*command, display, listed);
+    if (runs) add_concise_flag(*command, display, kOutputOptions);
   }
 }
 
 void add_show_sensitive_flag(CLI::App& command, Display& display) {
-  command.add_flag("--show-sensitive", display.show_sensitive,
-                   "Show sensitive values in the text output; ephemeral values are never shown");
+  command
+      .add_flag("--show-sensitive", display.show_sensitive,
+                "Show sensitive values in the text output; ephemeral values are never shown")
+      ->group(kOutputOptions);
 }
 
 }  // namespace pravo::cli

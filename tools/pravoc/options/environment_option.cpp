@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 
 #include "tools/driver/compile/selected_environment.h"
+#include "tools/pravoc/options/help_groups.h"
 
 namespace pravo::cli {
 
@@ -21,7 +22,8 @@ void add_environment_option(CLI::App& command) {
   command
       .add_option_function<std::string>("--environment", set_environment_option,
                                         "Use the state and the values of this environment of `pravoc.hcl`")
-      ->type_name("NAME");
+      ->type_name("NAME")
+      ->group(kMainOptions);
 }
 
 }  // namespace

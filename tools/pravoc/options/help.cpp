@@ -44,13 +44,8 @@ class HelpForm : public CLI::Formatter {
     std::vector<HelpEntry> commands;
     for (const CLI::App* command : app->get_subcommands({}))
       if (!command->get_group().empty()) commands.push_back({command->get_name(), make_subcommand(command)});
-    std::vector<HelpEntry> options;
-    for (const CLI::Option* option : app->get_options())
-      if (option->nonpositional() && !option->get_group().empty())
-        options.push_back({option->get_single_name(), make_option(option, false)});
     return make_description(app) + make_usage(app, words) + make_positionals(app) +
-           grouped_help(std::move(commands), command_groups(words)) +
-           grouped_help(std::move(options), option_groups(words)) + make_footer(app);
+           grouped_help(std::move(commands), command_groups(words)) + options_help(*app) + make_footer(app);
   }
   // `-out=FILE`, `-h, -help`, `NAME`
   std::string make_option_name(const CLI::Option* option, bool positional) const override {
@@ -88,6 +83,23 @@ class HelpForm : public CLI::Formatter {
   }
 
  private:
+  std::string options_help(const CLI::App& command) const {
+    constexpr size_t kMaxUngrouped = 16;
+    const std::vector<const CLI::Option*> options = command.get_options(
+        [](const CLI::Option* option) { return option->nonpositional() && !option->get_group().empty(); });
+    if (options.size() <= kMaxUngrouped) return make_group("Options", false, options);
+    std::string out;
+    for (const std::string title : kOptionGroups) {
+      std::vector<const CLI::Option*> members = options;
+      std::erase_if(members, [&](const CLI::Option* option) {
+        const std::string& group = option->get_group();
+        return title != (std::ranges::count(kOptionGroups, group) > 0 ? group : kOtherOptions);
+      });
+      if (!members.empty()) out += make_group(title, false, members);
+    }
+    return out;
+  }
+
   // Longer lines are hard to read, whatever the terminal has.
   static size_t columns() {
     constexpr size_t kMost = 100;

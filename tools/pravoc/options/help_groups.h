@@ -1,10 +1,26 @@
-// The headings of the help, with the commands and options under each.
+// The headings of the help.
 #pragma once
 
 #include <span>
 #include <string_view>
 
 namespace pravo::cli {
+
+// An option names its heading where it is declared, with `->group(...)`.
+inline constexpr const char* kMainOptions = "Main options";
+inline constexpr const char* kSelectionOptions = "Selection options";
+inline constexpr const char* kInstallationOptions = "Installation options";
+inline constexpr const char* kRefreshOptions = "Refresh options";
+inline constexpr const char* kCheckOptions = "Check options";
+inline constexpr const char* kOutputOptions = "Output options";
+inline constexpr const char* kFixOptions = "Fix options";
+inline constexpr const char* kStateOptions = "State options";
+inline constexpr const char* kOtherOptions = "Other options";
+inline constexpr const char* kHiddenOptions = "";
+// In the order of the help.
+inline constexpr const char* kOptionGroups[] = {kMainOptions,    kSelectionOptions, kInstallationOptions,
+                                                kRefreshOptions, kCheckOptions,     kOutputOptions,
+                                                kFixOptions,     kStateOptions,     kOtherOptions};
 
 struct HelpGroup {
   std::string_view title;
@@ -13,6 +29,5 @@ struct HelpGroup {
 
 // `command` is the part of the command line up to the options, such as "pravoc" or "pravoc state mv".
 std::span<const HelpGroup> command_groups(std::string_view command);
-std::span<const HelpGroup> option_groups(std::string_view command);
 
 }  // namespace pravo::cli

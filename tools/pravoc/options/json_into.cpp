@@ -15,6 +15,7 @@
 
 #include "runtime/plan/plan_file.h"
 #include "runtime/support/file_io.h"
+#include "tools/pravoc/options/help_groups.h"
 
 namespace pravo::cli {
 
@@ -82,7 +83,8 @@ void JsonInto::add_option(CLI::App& command) {
     open(path);
   };
   command.add_option_function<std::string>("--json-into", take, "Also write what -json would print to this file")
-      ->type_name("FILE");
+      ->type_name("FILE")
+      ->group(kOutputOptions);
 }
 
 void JsonInto::open(const std::string& path) {
