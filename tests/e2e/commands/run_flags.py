@@ -152,7 +152,7 @@ def help_of_commands():
     answer = run("help", "plam")
     expect("help of what is no command", answer.returncode == 1 and "did you mean `plan`?" in answer.stderr, answer)
     answer = run("help", "plan")
-    expect("the main options are first", "  DIR\n\nMain options:\n  -out=FILE " in answer.stdout, answer)
+    expect("the main options are first", " DIR\n\nMain options:\n  -out=FILE " in answer.stdout, answer)
     expect("options of no group are last", "-parallelism=N" in answer.stdout.partition("Other options:")[2], answer)
     for part in ("-lock=false ", "-refresh=false ", "-out=FILE ", "-var=NAME=VALUE ", "(default: 10)"):
         expect(f"plan has {part}", part in " ".join(answer.stdout.split()), answer)

@@ -54,8 +54,7 @@ void add_declared_neighbours(Selection& selection) {
 }  // namespace
 
 Scope::Scope(const std::string& argument)
-    : written(argument), recursive(argument == "..." || argument.ends_with("/...")) {
-  if (recursive) written.resize(std::max<size_t>(argument.size(), 5) - 4);
+    : written(repository::pattern_directory(argument).value_or(argument)), recursive(written != argument) {
   absolute = load::join_path(load::real_path(".").value_or("/"), written);
   directory = repository::without_links(absolute);
 }

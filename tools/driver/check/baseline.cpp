@@ -16,6 +16,7 @@
 #include "tools/driver/check/fingerprint.h"
 #include "tools/driver/check/linked_states.h"
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/repository/directories.h"
 
 namespace pravo::driver {
 
@@ -39,8 +40,7 @@ Baseline::Baseline(std::string path, const std::vector<std::string>& arguments)
   if (std::error_code ignored; std::filesystem::is_regular_file(path_, ignored))
     base_ = runtime::directory_of(real_directory(path_));
   for (const std::string& argument : arguments)
-    if (argument == "..." || argument.ends_with("/..."))
-      trees_.push_back(real_directory(argument.substr(0, argument.size() - 3)));
+    if (const auto top = repository::pattern_directory(argument)) trees_.push_back(real_directory(*top));
 }
 
 std::string Baseline::read(bool may_be_missing) {

@@ -61,6 +61,7 @@ class DirectorySearch {
       has_cue = has_cue || (name.ends_with(".cue") && counts());
       if (name.ends_with(".hcl") && !name.ends_with(".tftest.hcl"))
         out_.hcl_files.push_back(join_path(directory.written, name));
+      if (load::is_test_name(name) && counts()) out_.with_tests.insert(clean_path(directory.written));
       if (name == "terragrunt.hcl" && counts()) out_.units.push_back(clean_path(directory.written));
       if (entry.kind == load::FileKind::Regular) continue;
       has_links |= load::is_configuration_name(name);
@@ -98,6 +99,11 @@ bool is_input_of_root(std::string_view name) {
 
 }  // namespace
 
+std::optional<std::string> pattern_directory(const std::string& argument) {
+  if (argument != "..." && !argument.ends_with("/...")) return std::nullopt;
+  return argument.substr(0, argument == "/..." || argument == "..." ? 1 : argument.size() - 4);
+}
+
 bool is_tool_name(std::string_view name) {
   return name.starts_with('.') || name == "cue.mod" || name == "node_modules";
 }
@@ -131,24 +137,23 @@ RootCandidates find_source_directories(const std::vector<std::string>& arguments
   if (arguments.empty()) return {{"."}, {"."}, false, {}};
   RootCandidates out;
   for (const std::string& argument : arguments) {
-    if (argument != "..." && !argument.ends_with("/...")) {
+    const std::optional<std::string> top = pattern_directory(argument);
+    if (!top) {
       out.arguments.push_back(argument);
       out.directories.push_back(argument);
       continue;
     }
-    const size_t length = argument == "/..." || argument == "..." ? 1 : argument.size() - 4;
-    const std::string top = argument.substr(0, length);
     const size_t before = out.directories.size();
     // With `build/*` in `.gitignore`, `build/...` can only mean the ignored directories.
-    if (DirectorySearch search(top, out); !search.run()) {
+    if (DirectorySearch search(*top, out); !search.run()) {
       search.include_ignored();
       search.run();
     }
     if (out.directories.size() == before) {
-      out.error = fmt::format("no configuration files found in or below `{}`", printable(top));
+      out.error = fmt::format("no configuration files found in or below `{}`", printable(*top));
       return out;
     }
-    out.arguments.push_back(top);
+    out.arguments.push_back(*top);
     out.from_pattern = true;
   }
   return out;

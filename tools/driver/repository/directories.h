@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -21,7 +22,11 @@ struct RootCandidates {
   std::vector<std::string> units{};      // the directories with a `terragrunt.hcl`
   std::vector<std::string> hcl_files{};  // that may be Terragrunt's
   std::vector<std::string> linking{};    // the directories where a configuration file may be a link
+  std::set<std::string> with_tests{};    // the directories that hold test files
 };
+
+// The DIR of `DIR/...`, and nothing for any other argument.
+std::optional<std::string> pattern_directory(const std::string& argument);
 
 // Hidden directories, and those that package managers fill.
 bool is_tool_name(std::string_view name);

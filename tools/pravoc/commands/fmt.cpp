@@ -15,9 +15,12 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/fix/cue_format.h"
 #include "tools/driver/fix/line_diff.h"
 #include "tools/driver/fix/replace_file.h"
+#include "tools/driver/repository/directories.h"
+#include "tools/driver/repository/real_paths.h"
 #include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/render_text.h"
@@ -82,14 +85,17 @@ class FormatCommand {
   }
 
   // False if the target does not exist, which ends the command.
-  bool format_target(const Path& target) {
+  bool format_target(const std::string& argument) {
+    const std::optional<std::string> top = repository::pattern_directory(argument);
+    const Path target = top.value_or(argument);
     std::error_code error;
     const bool is_directory = std::filesystem::is_directory(target, error);
     if (error)
       fail("read", target,
            target == "-" ? "standard input must be the only target" : load::system_error(error.value()));
     else if (is_directory)
-      format_directory(target);
+      format_directory(target,
+                       top ? std::make_unique<repository::SearchFilter>(driver::resolve_links(target)).get() : nullptr);
     else if (hcl::is_formattable(target.string()))
       format_path(target);
     else if (is_cue_file(target))
@@ -150,7 +156,12 @@ class FormatCommand {
            driver::directory_dialect(directory.string(), Environment()) != Dialect::OpenTofu;
   }
 
-  void format_directory(const Path& directory) {
+  static bool is_searched(repository::SearchFilter& search, const Path& directory) {
+    return search.enters(driver::resolve_links(directory)) && !driver::description_of(directory)->is_excluded;
+  }
+
+  // `search` is null unless the argument was `DIR/...`, which leaves out the same directories in all commands.
+  void format_directory(const Path& directory, repository::SearchFilter* search) {
     std::error_code error;
     std::vector<std::filesystem::directory_entry> entries;
     for (std::filesystem::directory_iterator at(directory, error), end; !error && at != end; at.increment(error))
@@ -161,7 +172,8 @@ class FormatCommand {
       const std::string name = entry.path().filename();
       if (name.starts_with('.') || name.ends_with('~') || (name.starts_with('#') && name.ends_with('#'))) continue;
       if (entry.is_directory(error) && !entry.is_symlink(error)) {
-        if (options_.recursive) format_directory(entry.path());
+        if (search != nullptr ? is_searched(*search, entry.path()) : options_.recursive)
+          format_directory(entry.path(), search);
       } else if (hcl::is_formattable(name) && !is_left_to_opentofu(directory, name)) {
         format_path(entry.path());
       } else if (is_cue_file(name) && !driver::is_generated_cue(entry.path())) {
@@ -232,7 +244,8 @@ void add_fmt_command(CLI::App& app, Session& session) {
   auto* command = app.add_subcommand("fmt", "Rewrite configuration files in the canonical format");
   auto options = std::make_shared<FormatOptions>();
   command->add_option("TARGET", options->targets,
-                      "Files or directories (default: the current directory), or `-` for standard input");
+                      "Files or directories (default: the current directory), DIR/... for all in and below DIR, or `-` "
+                      "for standard input");
   command->add_flag("--check", options->check, "Write nothing, and exit with 3 if a file is not formatted");
   command->add_flag("--diff", options->diff, "Print the changes as a unified diff");
   command->add_flag("--recursive", options->recursive, "Also format the files in subdirectories");

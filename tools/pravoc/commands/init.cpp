@@ -27,6 +27,7 @@
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
+#include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/options/help.h"
 #include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/options/run_flags.h"
@@ -54,7 +55,7 @@ struct InitOptions : driver::BackendInitOptions {
   std::vector<std::string> plugin_directories;
   std::vector<std::string> tags;
 
-  std::vector<std::string> roots;  // each is `DIR/...`
+  std::vector<std::string> roots;
   std::string since;
   std::vector<std::string> only;
   install::SharedDownloads* shared = nullptr;
@@ -247,6 +248,10 @@ void initialize(const InitOptions& options, const InterruptWatch& interrupts, Se
 }
 
 void run_init(InitOptions options, Session& session) {
+  std::vector<std::string*> paths;
+  paths.reserve(options.plugin_directories.size());
+  for (std::string& directory : options.plugin_directories) paths.push_back(&directory);
+  if (options.since.empty() && options.only.empty()) enter_only_directory(options.roots, paths, session);
   InstallUi ui(session, options.json ? InstallWording::Json : InstallWording::Text);
   session.exit_code = kError;
   if (std::string fault = fault_of(options); !fault.empty()) return ui.usage_error(fault);
@@ -295,9 +300,7 @@ void run_get(const GetOptions& options, Session& session) {
 }
 
 void add_init_options(CLI::App& command, InitOptions& options) {
-  command.validate_positionals();
-  command.add_option("DIR", options.roots, "DIR/... initializes every root in and below DIR, in each environment")
-      ->check([](const std::string& text) { return text == "..." || text.ends_with("/...") ? "" : "no pattern"; });
+  add_directory_arguments(command, options.roots, "root");
   add_root_selection(command, options.since, options.only);
   command.add_flag("--upgrade", options.upgrade, "Install the newest versions that the configuration allows")
       ->group(kInstallationOptions);

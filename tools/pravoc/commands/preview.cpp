@@ -43,6 +43,18 @@ bool save_change_set(const driver::Preview& preview, const RunOptions& options, 
 
 }  // namespace
 
+std::string root_prefix(const affected::AffectedRoot& root) {
+  return root.directory == "." ? "" : root.directory + '/';
+}
+
+void add_root_notes(const affected::AffectedRoot& root, Diagnostic& d) {
+  if (!d.range.valid() || !root.environment.empty()) d.notes.push_back({{}, "in the root `" + root.label() + '`'});
+  if (root.directory != "." && d.help.find("`pravoc ") != std::string::npos)
+    d.notes.push_back({{},
+                       fmt::format("commands for this root need `-chdir={}`{}", runtime::shell_word(root.directory),
+                                   root.environment.empty() ? "" : " and its `-environment`")});
+}
+
 driver::PreviewHost preview_host(Session& session) {
   driver::PreviewHost host;
   static_cast<driver::Host&>(host) = process_host(session);
@@ -51,14 +63,8 @@ driver::PreviewHost preview_host(Session& session) {
                     const Diagnostics& diags) {
     std::vector<Diagnostic> told = join_instances(diags, session.display);
     std::erase_if(told, [](const Diagnostic& d) { return is_lint(d.kind); });
-    for (Diagnostic& d : told) {
-      if (!d.range.valid() || !root.environment.empty()) d.notes.push_back({{}, "in the root `" + root.label() + '`'});
-      if (root.directory != "." && d.help.find("`pravoc ") != std::string::npos)
-        d.notes.push_back({{},
-                           fmt::format("commands for this root need `-chdir={}`{}", runtime::shell_word(root.directory),
-                                       root.environment.empty() ? "" : " and its `-environment`")});
-    }
-    const RenderContext context{compilation.sources, root.directory == "." ? "" : root.directory + '/', session.err()};
+    for (Diagnostic& d : told) add_root_notes(root, d);
+    const RenderContext context{compilation.sources, root_prefix(root), session.err()};
     session.err().write(render_list(context, session.display, std::move(told)));
   };
   return host;

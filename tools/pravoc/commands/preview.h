@@ -7,6 +7,11 @@
 
 namespace pravo::cli {
 
+// What precedes the names of the root's files.
+std::string root_prefix(const affected::AffectedRoot& root);
+// Names the root where the location does not, and says how to follow advice from outside of it.
+void add_root_notes(const affected::AffectedRoot& root, Diagnostic& d);
+
 // It prints the diagnostics of each root.
 driver::PreviewHost preview_host(Session& session);
 

@@ -6,6 +6,9 @@
 #include <CLI/CLI.hpp>
 
 #include "ir/base/large_pages.h"
+#include "ir/base/path.h"
+#include "ir/diagnostics/runtime.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/deploy/change_set_file.h"
 #include "tools/pravoc/commands/deploy.h"
 #include "tools/pravoc/commands/preview.h"
@@ -13,6 +16,7 @@
 #include "tools/pravoc/commands/run_session.h"
 #include "tools/pravoc/commands/timed_run.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/run_options.h"
@@ -20,10 +24,19 @@
 #include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/ui/json_ui.h"
 #include "tools/pravoc/ui/query_ui.h"
+#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 
 namespace {
+
+// `plan DIR` is an ordinary plan, unless it has an option that only a preview has.
+void enter_only_root(RunOptions& options, Session& session) {
+  if (!options.since.empty() || !options.only.empty() || options.markdown) return;
+  std::vector<std::string*> paths{&options.out, &options.timings_out};
+  for (std::string& policy : options.policies) paths.push_back(&policy);
+  enter_only_directory(options.roots, paths, session);
+}
 
 bool run_plan(const RunOptions& options, Session& session) {
   if (!options.roots.empty()) return run_preview(options, session);
@@ -42,6 +55,14 @@ bool run_why(const RunOptions& options, Session& session) {
 
 bool run_apply(const RunOptions& options, Session& session) {
   if (!options.roots.empty() || driver::is_change_set_file(options.plan_file)) return run_deployment(options, session);
+  // Otherwise `apply -auto-approve $DIR/$PLAN` with an unset PLAN would apply what nobody has reviewed.
+  if (std::error_code ignored; !options.json && std::filesystem::is_directory(options.plan_file, ignored)) {
+    report_error(session, diag::PlanUnreadable.kind,
+                 fmt::format("`{0}` is a directory, not a plan; run `cd {0} && pravoc apply`, or `pravoc apply "
+                             "{0}/...` for all of its roots and environments",
+                             runtime::shell_word(clean_path(options.plan_file))));
+    return false;
+  }
   const RunSession run(session, options);
   if (options.plan_file.empty()) return driver::apply_changes(options, run.host);
   // Beside the many operations of a large plan it takes no time to give back its text, and the syntax, once they are
@@ -111,6 +132,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
     if (row.kind != RunCommand::Import && row.kind != RunCommand::Recover)
       add_show_sensitive_flag(*command, session.display);
     command->callback([options, variables, &row, &session] {
+      enter_only_root(*options, session);
       refuse_contradictions(row.kind, *options);
       if (!options->roots.empty() && session.display.show_sensitive)
         throw CLI::ValidationError("a plan of several roots shows no values; use -show-sensitive with one root");

@@ -1,16 +1,22 @@
 // `pravoc test`: runs the test files of a module.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 
 #include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/file_io.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/run/provider_log.h"
+#include "tools/driver/tftest/find_modules.h"
 #include "tools/pravoc/formats/junit_of_tests.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/process/host.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/process/secrecy.h"
+#include "tools/pravoc/ui/report.h"
 #include "tools/pravoc/ui/tee_ui.h"
 #include "tools/pravoc/ui/test_ui.h"
 
@@ -19,16 +25,20 @@ namespace pravo::cli {
 namespace {
 
 struct TestOptions : driver::TestSettings {
+  std::vector<std::string> directories;
   bool json = false;
   bool verbose = false;
   std::string junit;
   std::string cloud_run;
+  std::string environment;
 };
 
 // Empty if the options can be used.
 std::string fault_of_test_options(const TestOptions& options) {
   if (!options.cloud_run.empty())
     return "`-cloud-run` needs HCP Terraform, which pravoc does not use; omit it to test locally";
+  if (!options.environment.empty())
+    return "a test has its own state, so it takes no `-environment`; pass values with `-var-file`";
   const std::string directory = load::join_path(".", options.test_directory);
   if (directory.starts_with('/') || directory == ".." || directory.starts_with("../"))
     return "`-test-directory` must be a relative path inside the configuration directory";
@@ -36,13 +46,17 @@ std::string fault_of_test_options(const TestOptions& options) {
                                                    : "";
 }
 
-bool write_junit_report(const TestOptions& options, driver::TestSuite& suite, TestUi& ui) {
+// `suites` has the results of earlier modules, and gets these.
+bool write_junit_report(const TestOptions& options, const std::string& directory, std::vector<driver::FileReport> files,
+                        const driver::Compilation& compilation, std::string& suites, TestUi& ui) {
+  if (options.junit.empty()) return true;
+  for (driver::FileReport& file : files) file.name = load::join_path(directory, file.name);
+  suites += render_test_suites(files, compilation);
   runtime::WriteOptions how;
   how.new_mode = 0644;
   how.durable = false;
   runtime::FileError error;
-  if (runtime::write_file_atomic(options.junit, render_test_junit(suite.files(), suite.compilation()), how, error))
-    return true;
+  if (runtime::write_file_atomic(options.junit, render_test_junit(suites), how, error)) return true;
   Diagnostics diags;
   diags.emit({}, diag::OutputNotWritten, "JUnit report", error.what);
   ui.report(diags);
@@ -57,33 +71,73 @@ bool clean_up_tests(driver::TestSuite& suite, TestUi& ui) {
   return true;
 }
 
-bool run_tests(const TestOptions& options, Session& session) {
+bool test_module(const TestOptions& options, const std::string& directory, const driver::Host& host,
+                 std::string& junit_suites, Session& session) {
   Diagnostics of_options;
   std::unique_ptr<provider::RunLog> log;
   if (const std::string fault = fault_of_test_options(options); !fault.empty())
     of_options.emit({}, diag::InvalidTestOption, fault);
   else
     log = driver::open_provider_log(Environment(), write_log_line, of_options);
-  const InterruptWatch interrupts;
   const driver::TestSettings& settings = options;
-  driver::TestSuite suite(settings, {process_host(session), log.get()});
+  driver::TestSuite suite(settings, {host, log.get()});
   driver::Compilation& compilation = suite.compilation();
   std::unique_ptr<TestUi> ui =
       (options.json ? make_json_test_ui : make_text_test_ui)(session, compilation, options.verbose);
   if (session.json_into)
     ui = make_tee_ui(std::move(ui), make_json_test_ui(*session.json_into, compilation, options.verbose));
+  if (!options.directories.empty()) ui->entered(directory);
   if (!of_options.all().empty()) ui->report(of_options);
   if (of_options.has_errors()) return false;
   const bool prepared = compile_privately(compilation, [&] { return suite.prepare(); });
   compilation.diags.sort(compilation.sources);
   ui->report(compilation.diags);
+  // The report of the other modules must not look like a success.
+  if (!prepared && !options.directories.empty())
+    write_junit_report(options, directory, {{".", driver::TestStatus::Error, {}, compilation.diags, {}}}, compilation,
+                       junit_suites, *ui);
   if (!prepared) return false;
   if (options.cleanup) return clean_up_tests(suite, *ui);
   ui->found(suite.files());
   const driver::TestStatus status = suite.run(*ui);
   ui->concluded(suite.files(), status);
-  const bool reported = options.junit.empty() || write_junit_report(options, suite, *ui);
+  const bool reported = write_junit_report(options, directory, suite.files(), compilation, junit_suites, *ui);
   return reported && status == driver::TestStatus::Pass;
+}
+
+void test_modules(const TestOptions& options, Session& session) {
+  const driver::TestedModules found = driver::find_tested_modules(options.directories, options.test_directory);
+  for (const std::string& stray : found.strays)
+    session.err().write(fmt::format(
+        "warning: skipped the test files in `{}`; name their module, and their directory with -test-directory\n",
+        printable(stray)));
+  if (!found.error.empty()) return report_error(session, diag::NothingToRun.kind, found.error);
+  // A copy, because each module erases its ephemeral inputs from the environment of the process.
+  const Environment original = driver::in_root(Environment(), ".", "");
+  driver::Host host = process_host(session);
+  std::string junit_suites;
+  std::vector<std::string> failed;
+  for (const std::string& directory : found.directories) {
+    if (interrupt_count() > 0) {
+      report_error(session, diag::Interrupted.kind,
+                   fmt::format("interrupted before the tests of `{}`", printable(directory)));
+      break;
+    }
+    host.environment = driver::in_root(original, directory, "");
+    if (!test_module(options, directory, host, junit_suites, session)) failed.push_back(printable(directory));
+    if (!options.json) session.out().write("\n");
+  }
+  if (!failed.empty())
+    report_error(session, diag::RootsFailed.kind,
+                 fmt::format("`test` failed in `{}`; paths and commands above are relative to the module",
+                             fmt::join(failed, "`, `")));
+}
+
+void run_tests(const TestOptions& options, Session& session) {
+  const InterruptWatch interrupts;
+  if (!options.directories.empty()) return test_modules(options, session);
+  if (std::string suites; !test_module(options, ".", process_host(session), suites, session))
+    session.exit_code = kError;
 }
 
 }  // namespace
@@ -91,6 +145,7 @@ bool run_tests(const TestOptions& options, Session& session) {
 void add_test_command(CLI::App& app, Session& session) {
   auto* command = app.add_subcommand("test", "Run the test files (*.tftest.hcl) of a module");
   auto options = std::make_shared<TestOptions>();
+  add_directory_arguments(*command, options->directories, "module with tests");
   command->add_option("--filter", options->filters, "Run only this test file; repeatable")
       ->type_name("FILE")
       ->allow_extra_args(false);
@@ -111,10 +166,11 @@ void add_test_command(CLI::App& app, Session& session) {
       ->capture_default_str();
   command->add_flag("--cleanup", options->cleanup, "Run no tests; destroy the objects that earlier tests left behind");
   command->add_option("--cloud-run", options->cloud_run)->group("");
+  command->add_option("--environment", options->environment)->group("");
   command->callback([options, variables, &session] {
     options->variables = variables.values();
     if (options->parallelism == 0) options->parallelism = driver::TestSettings().parallelism;
-    if (!run_tests(*options, session)) session.exit_code = kError;
+    run_tests(*options, session);
   });
 }
 

@@ -95,11 +95,15 @@ class TestJunitWriter {
 
 }  // namespace
 
-std::string render_test_junit(const std::vector<driver::FileReport>& files, const driver::Compilation& compilation) {
+std::string render_test_suites(const std::vector<driver::FileReport>& files, const driver::Compilation& compilation) {
   const TestJunitWriter writer(compilation);
   std::string body;
   for (const driver::FileReport& file : files) body += writer.suite(file);
-  return fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n{}</testsuites>\n", body);
+  return body;
+}
+
+std::string render_test_junit(const std::string& suites) {
+  return fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n{}</testsuites>\n", suites);
 }
 
 }  // namespace pravo::cli

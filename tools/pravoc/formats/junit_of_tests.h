@@ -8,6 +8,8 @@
 
 namespace pravo::cli {
 
-std::string render_test_junit(const std::vector<driver::FileReport>& files, const driver::Compilation& compilation);
+// The `testsuite` elements of one module.
+std::string render_test_suites(const std::vector<driver::FileReport>& files, const driver::Compilation& compilation);
+std::string render_test_junit(const std::string& suites);
 
 }  // namespace pravo::cli

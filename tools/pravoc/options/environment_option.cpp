@@ -33,6 +33,12 @@ void add_environment_options(CLI::App& app) {
     if (std::ranges::count(kEnvironmentCommands, command->get_name()) > 0) add_environment_option(*command);
 }
 
+void add_environment_filter(CLI::App& command, std::string& name) {
+  command.add_option("--environment", name, "Use only the values and tags of this environment of `pravoc.hcl`")
+      ->type_name("NAME")
+      ->group(kMainOptions);
+}
+
 void set_environment_option(const std::string& name) {
   const std::string variable(driver::kEnvironmentVariable);
   if (name.empty())

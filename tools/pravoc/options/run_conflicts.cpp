@@ -1,5 +1,4 @@
 // Which options of a run cannot be used together.
-#include "runtime/support/visible.h"
 #include "tools/pravoc/options/run_flags.h"
 
 namespace pravo::cli {
@@ -13,9 +12,6 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
     if (!options.only.empty()) refuse("-only needs roots, such as `./...`; a change set cannot be narrowed");
     return;
   }
-  if (options.roots.size() == 1 && !options.roots[0].ends_with("..."))
-    refuse("`" + printable(options.roots[0]) +
-           "` is no pattern; use -chdir=DIR for one root, or `DIR/...` for a preview");
   refuse_options_of_one_root(options);
 }
 

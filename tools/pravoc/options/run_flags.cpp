@@ -1,10 +1,10 @@
 #include "tools/pravoc/options/run_flags.h"
 
-#include <filesystem>
-
 #include "ir/base/duration.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/repository/directories.h"
 #include "tools/pravoc/options/deprecation_flag.h"
+#include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/options/help.h"
 #include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/options/optional_flag.h"
@@ -70,7 +70,7 @@ class RunFlags {
 
   void add_plan_flags() {
     add(kMainOptions, Refused,
-        value("--out", "FILE", options_.out, "Save the plan to this file; with DIR, a change set"));
+        value("--out", "FILE", options_.out, "Save the plan to this file; with DIR/..., a change set"));
     add(kOtherOptions, Refused,
         value("--generate-config-out", "FILE", options_.generate_config,
               "Generate configuration for undeclared `import` targets in this new file"));
@@ -96,7 +96,7 @@ class RunFlags {
              "In OpenTofu's dialect, let a destroy succeed although it only forgets some objects"));
     if (is(RunCommand::Destroy)) return;
     const auto set_plan = [&options = options_](const std::string& text) {
-      (text == "..." || text.ends_with("/...") ? options.roots.emplace_back() : options.plan_file) = text;
+      (repository::pattern_directory(text) ? options.roots.emplace_back() : options.plan_file) = text;
     };
     parsed("PLAN", "FILE", set_plan,
            "Plan or change set saved by `pravoc plan -out`, or DIR/... for every root in and below DIR (default: "
@@ -297,16 +297,7 @@ void add_root_selection(CLI::App& command, std::string& since, std::vector<std::
 }
 
 void add_preview_flags(CLI::App& command, RunOptions& options) {
-  // Other words stay unexpected arguments, which are not quoted: one may be the value of a misspelt -var.
-  const auto names_roots = [](const std::string& text) {
-    std::error_code ignored;
-    return text == "..." || text.ends_with("/...") || std::filesystem::is_directory(text, ignored) ? ""
-                                                                                                   : "no directory";
-  };
-  command.validate_positionals();
-  command
-      .add_option("DIR", options.roots, "Preview several roots together; DIR/... selects every root in and below DIR")
-      ->check(names_roots);
+  add_directory_arguments(command, options.roots, "root");
   add_root_selection(command, options.since, options.only);
   command.add_flag("--markdown", options.markdown, "With DIR/..., print a pull request comment")->group(kOutputOptions);
 }

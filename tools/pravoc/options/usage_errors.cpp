@@ -83,6 +83,9 @@ std::string unexpected_arguments(const CLI::App& app, const std::vector<std::str
   if (names.empty()) return "unexpected argument after -var; pass -var 'NAME=VALUE' as a single argument";
   const bool several = names.find("`, `") != std::string::npos;
   if (!several && names.starts_with("`-")) return fmt::format("unknown option {}", names);
+  const CLI::App* command = find_command(app, arguments).command;
+  if (!several && command != nullptr && command->get_validate_positionals())
+    return fmt::format("unexpected argument: {} is not a directory", names);
   return fmt::format("unexpected argument{}: {}", several ? "s" : "", names);
 }
 

@@ -16,7 +16,4 @@ void report_error(Session& session, DiagnosticKind kind, std::string message);
 // The same for a mistake in the command line, the only error without an id. Prefer to throw CLI::ValidationError.
 void report_usage_error(Session& session, const std::string& message);
 
-// The document of `validate -json`.
-std::string report_json(const driver::Compilation& compilation);
-
 }  // namespace pravo::cli

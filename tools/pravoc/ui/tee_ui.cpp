@@ -103,6 +103,7 @@ class TeeTestUi : public TestUi {
   void concluded(const std::vector<FileReport>& files, driver::TestStatus status) override {
     both(&TestUi::concluded, files, status);
   }
+  void entered(const std::string& directory) override { both(&TestUi::entered, directory); }
   void note(std::string_view text) override { both(&TestUi::note, text); }
 
  private:

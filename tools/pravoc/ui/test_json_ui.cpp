@@ -166,6 +166,9 @@ class JsonTestUi : public TestUi {
       : lines_(session), compilation_(compilation), verbose_(verbose) {}
 
   void report(const Diagnostics& diags) override { report({}, diags, {}); }
+  void entered(const std::string& directory) override {
+    lines_.event("test_module", "Module " + directory, {{"directory", directory}});
+  }
   void note(std::string_view text) override { lines_.log(text); }
   void interrupted(int count) override {
     abandoned_ = count > 1;

@@ -14,6 +14,7 @@ class TextTestUi : public TestUi {
       : out_(session.out()), err_(session.err()), compilation_(compilation), verbose_(verbose) {}
 
   void report(const Diagnostics& diags) override { report(diags, {}); }
+  void entered(const std::string& directory) override { out_.write(fmt::format("Module {}:\n", printable(directory))); }
   void note(std::string_view text) override { out_.write(fmt::format("{}\n", text)); }
   void interrupted(int count) override { err_.write(fmt::format("\n{}\n\n", err_.wrap(interrupt_notice(count)))); }
 

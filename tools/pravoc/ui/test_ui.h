@@ -13,6 +13,8 @@ namespace pravo::cli {
 
 class TestUi : public driver::TestObserver {
  public:
+  // With DIR, before all else about a module.
+  virtual void entered(const std::string& directory) = 0;
   // About no file or run.
   virtual void report(const Diagnostics& diags) = 0;
   virtual void found(const std::vector<driver::FileReport>& /*files*/) {}

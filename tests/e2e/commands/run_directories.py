@@ -1,0 +1,143 @@
+#!/usr/bin/env python3
+"""`DIR`, `DIR/...` and `-environment` mean the same in every command that takes them."""
+import json
+import unittest
+from xml.etree import ElementTree
+
+from project_case import ProjectCase, block
+
+ROOT = block('resource "terraform_data" "a"', "input = basename(path.cwd)")
+BROKEN = block('output "o"', "value = var.missing")
+SIZED = block('variable "size"', "type = number") + block('output "o"', 'value = ["a", "b"][var.size]')
+TAGGED = '''package e
+import "pravo.dev/pravo"
+_stage: "dev" | "prod" @tag(stage)
+o: pravo.#Output & {value: _stage & "dev"}
+'''
+
+
+def asserts(condition):
+    return block('run "r"', block("assert", f"condition = {condition}", 'error_message = "no"'))
+
+
+def named(name):
+    return asserts(f'terraform_data.a.input == "{name}"')
+
+
+class Directories(ProjectCase):
+    def setUp(self):
+        super().setUp()
+        self.write({"app/main.tf": ROOT, "app/tests/a.tftest.hcl": named("app"),
+                    "net/main.tf": ROOT, "net/a.tftest.hcl": named("net")})
+
+    def test_a_directory_is_not_searched_and_a_pattern_is(self):
+        self.apply("./...")
+        self.write({"app/deep/main.tf": "resource {", "app/deep/a.tftest.hcl": named("deep")})
+        for command in ("check", "validate", "fmt", "test", "init", "plan", "drift"):
+            for arguments in (["app"], ["./app/"], [str(self.path / "app")], ["app", "net"], ["net/...", "app"]):
+                with self.subTest(command=command, arguments=arguments):
+                    self.pravoc(command, *arguments)
+            for argument, culprit in (("app/...", "deep"), ("./...", "deep"), ("nope", "nope"), ("nope/...", "nope")):
+                with self.subTest(command=command, argument=argument):
+                    self.says(f"{command} {argument}", culprit, code=2 if command == "fmt" else 1)
+
+    def test_one_directory_gets_an_ordinary_plan(self):
+        said = self.says("plan -out=saved -target=terraform_data.a app", '+ input = "app"')
+        self.assertTrue((self.path / "saved").exists())
+        self.pravoc("-c", said.split("run: ")[1].split("\n")[0].replace("pravoc apply", '"$0" apply'), self.program,
+                    program="sh")
+        for arguments in ("app", "app/...", "-chdir=net ../app"):
+            self.says(f"plan -detailed-exitcode {arguments}")
+        self.says("plan -destroy app", "1 to destroy")
+        self.says("apply -auto-approve net", "cd net && pravoc apply", code=1)
+
+    def test_policies_of_the_starting_directory_are_not_skipped_silently(self):
+        self.write("policy/p.cue", "@pravo(policy)\nerrored: true\n")
+        self.says("plan ./...", "[policy-skipped]", "-policy=policy")
+        for roots in ("app", "./..."):
+            self.assertNotIn("policy-skipped", self.says(f"plan -policy=policy {roots}", "[policy-refused]", code=1))
+
+    def test_a_change_set_does_not_ignore_the_encryption_of_plans(self):
+        settings = (block('key_provider "pbkdf2" "k"', 'passphrase = "sixteen characters"') +
+                    block('method "aes_gcm" "m"', "keys = key_provider.pbkdf2.k"))
+        self.write("app/main.tf", block('resource "terraform_data" "a"', 'input = "internal.test"'))
+        for enforced, code in (("false", 0), ("true", 1)):
+            self.environment["TF_ENCRYPTION"] = settings + block(
+                "plan", "method = method.aes_gcm.m", f"enforced = {enforced}")
+            self.assertNotIn("not-encrypted", self.says("plan ./..."))
+            self.says("plan -out=saved ./...", "[not-encrypted]", code=code)
+            self.assertEqual("internal.test" in self.read("saved"), code == 0)
+
+    def test_validate_goes_on_after_an_error_and_prints_one_document(self):
+        self.write("app/more.tf", BROKEN)
+        self.says("validate ./...", "app/more.tf:2", "net: Success!", code=1)
+        found = self.json("validate", "-json", "./...", code=1)
+        self.assertEqual((found["valid"], [d["range"]["filename"] for d in found["diagnostics"]]),
+                         (False, ["app/more.tf"]))
+
+    def test_fmt_leaves_out_what_git_ignores(self):
+        self.pravoc("init", "-q", program="git")
+        self.write({".gitignore": "vendor/\n", "vendor/a.tf": "a=1\n", "envs/a.tfvars": "a=1\n"})
+        listed = self.says("fmt -check ./...", "envs/a.tfvars", code=3)
+        self.assertNotIn("vendor", listed)
+        self.says("fmt -check -recursive", "vendor/a.tf", code=3)
+
+    def test_reports_of_tests_name_each_module(self):
+        self.write({"bad/main.tf": "resource {", "bad/a.tftest.hcl": "", "untested/main.tf": "resource {",
+                    "app/tests/setup.tf": "", "net/unit/a.tftest.hcl": ""})
+        self.says("test -junit-xml=r.xml -json-into=r.json ./...", "failed in `bad`;", "`net/unit`", code=1)
+        self.assertEqual({suite.get("name"): suite.get("errors") for suite in ElementTree.XML(self.read("r.xml"))},
+                         {"app/tests/a.tftest.hcl": "0", "bad": "1", "net/a.tftest.hcl": "0"})
+        events = map(json.loads, self.read("r.json").splitlines())
+        self.assertEqual([e["test_module"]["directory"] for e in events if "test_module" in e], ["app", "bad", "net"])
+        self.says("test untested/...", "no selected module has test files", code=1)
+
+    def test_each_tested_module_gets_an_ephemeral_input_and_no_command_does(self):
+        for name in ("app", "net"):
+            self.write(f"{name}/more.tf", block('variable "token"', "ephemeral = true") + block(
+                'resource "terraform_data" "b"', block('provisioner "local-exec"', 'command = "env > seen"')))
+        self.pravoc("test", "./...", TF_VAR_token="Kw82nVx5")
+        self.assertNotIn("Kw82nVx5", self.read("app/seen") + self.read("net/seen"))
+
+    def test_a_failed_clean_up_is_found_again(self):
+        self.write("net/more.tf", block('resource "terraform_data" "b"', block(
+            'provisioner "local-exec"', "when = destroy", 'command = "test -e allowed"')))
+        self.says("test ./...", "terraform_data.b", code=1)
+        self.write("net/allowed", "")
+        self.says("test -cleanup ./...", "Cleaned up 1 state")
+
+    def test_an_interrupt_starts_no_further_module(self):
+        self.write("app/more.tf", block('resource "terraform_data" "b"', block(
+            'provisioner "local-exec"', 'command = "kill -INT $PPID"')))
+        self.assertNotIn("Module net", self.says("test ./...", "interrupted before the tests of `net`", code=1))
+
+
+class Environments(ProjectCase):
+    def declare(self, *lines):
+        self.write("pravoc.hcl", block('roots "app"', *lines, "workspace = environment"))
+
+    def test_check_uses_only_the_values_of_that_one(self):
+        self.declare('environments = ["dev", "prod", "qa", "pr-*"]', 'var_files = ["${environment}.tfvars"]')
+        self.write({"app/main.tf": SIZED, "app/dev.tfvars": "size = 1", "app/prod.tfvars": "size = 2",
+                    "app/pr-7.tfvars": "size = 7", "app/pr-8.tfvars": ""})
+        for arguments, cwd in (("", "app"), ("app", "."), ("./...", ".")):
+            self.says(f"check -strict -environment=dev {arguments}", cwd=cwd)
+            for name, finding in (("prod", "plan-would-fail"), ("pr-7", "plan-would-fail"), ("qa", "qa.tfvars"),
+                                  ("pr-8", "environment-lacks-value"), ("dve", "`dev`, `pr-*`, `prod`")):
+                self.says(f"check -strict -environment={name} {arguments}", finding, code=1, cwd=cwd)
+        self.says("check app", "qa.tfvars", code=1, PRAVO_ENVIRONMENT="dev")
+        self.says("check -environment=dev -baseline=b -update-baseline app", "other environments", code=1)
+        self.says("test -environment=dev app", "-var-file", code=1)
+
+    def test_tags_of_a_specification(self):
+        self.declare('environments = ["dev", "prod"]', "tags = { stage = environment }")
+        self.write("app/main.cue", TAGGED)
+        for command in ("check", "validate"):
+            for arguments, cwd in (("", "app"), ("./...", ".")):
+                self.says(f"{command} -environment=dev {arguments}", cwd=cwd)
+                self.says(f"{command} -environment=prod {arguments}", "[cue-conflict]", code=1, cwd=cwd)
+                self.says(f"{command} -environment=dve {arguments}", "`dev`, `prod`", code=1, cwd=cwd)
+
+
+if __name__ == "__main__":
+    unittest.main()
