@@ -43,9 +43,28 @@ class Safeguards(Depot):
             self.retire(self.refused("prevent-destroy", "plan"))
 
     def test_declared_protection_is_not_overridden(self):
-        self.change(item("a", "x", PROTECTED), item("a", "y", PROTECTED))
-        for mode in ("-destroy", "-refresh=true"):
-            self.refused("prevent-destroy", "plan", mode, "-allow-destroy=depot_item.a")
+        for address, before, after in (("depot_item.a", item("a", "x", PROTECTED), item("a", "y", PROTECTED)),
+                                       ("a", spec(field("a", GUARDED)), spec(field("a", GUARDED, name='"y"')))):
+            self.change(before, after)
+            for mode in ("-destroy", "-refresh=true"):
+                self.refused("prevent-destroy", "plan", mode, f"-allow-destroy={address}")
+
+    def test_an_empty_apply_records_protection_for_every_kind_of_plan(self):
+        for code, setting in ((lambda label, more: item(label, "x", more), PROTECTED),
+                              (lambda label, more: spec(field(label, more)), GUARDED)):
+            self.change(code("a", ""), code("a", setting))
+            self.apply()
+            self.write(code("b", ""))
+            self.apply("-refresh-only")
+            for option in ("-preflight=off", "-incremental", "-refresh=false", "./..."):
+                self.refused("protected-destroy", "plan", "-strict", option)
+
+    def test_an_imported_object_is_kept_without_preflight_and_in_a_preview(self):
+        for before, after in ((item("a", "x"), item("b", "x") + imported("depot_item.b", "x")),
+                              (spec(field("a")), spec(field("b", '$import: "x"')))):
+            self.change(before, after)
+            for option in ("-preflight=off", "./..."):
+                self.refused("import-id-invalid", "plan", option)
 
     def test_settings(self):
         self.change('variable "on" { default = true }\n' + item("a", "x", PROTECTED.replace("true", "var.on")), "")
