@@ -218,6 +218,17 @@ class Secrets(Depot):
         self.assertEqual(text.count("[already-exists]"), 2)
         self.assertNotIn("hunter2", text)
 
+    def test_no_view_of_either_language_has_what_was_read(self):
+        for files in (item("a", "taken"), {"main.cue": SPECIFICATION % ("item", "")}):
+            self.setUp()
+            self.exists("taken", contents="hunter2")
+            self.write(files)
+            for command, code in (("plan -preflight=warn -out=saved", 0), ("show -json saved", 0),
+                                  ("show -markdown saved", 0), ("show -html saved", 0), ("plan ./...", 1)):
+                text = self.everything_written(*command.split(), code=code)
+                self.assertIn("already exists", text)
+                self.assertNotIn("hunter2", text)
+
     def test_a_sensitive_name_is_checked_but_not_shown(self):
         self.exists("hunter2")
         self.exists("hunter2", "blob")
