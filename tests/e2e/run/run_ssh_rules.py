@@ -78,6 +78,7 @@ def scripts(root, server):
         answer = apply(
             root, inline("#!/bin/bash", bash.format("shebang")),
             inline('test -t 0 && test -t 1 && test -t 2 && echo "ok: terminal"'),
+            inline('test "$(stat -c %a "$0")" = 700 && echo "ok: private"'),
             inline("trap '' HUP", "sleep 200 &", f"echo $! >{service}", 'echo "ok: service"'),
             inline("read first; read second", 'echo "ok: no input"'),
             inline("exec </dev/null >/dev/null 2>&1", "sleep 1"),
@@ -91,7 +92,7 @@ def scripts(root, server):
         if service.exists():
             os.kill(int(service.read_text()), signal.SIGTERM)
     found = {line.split("ok: ")[1] for line in answer.stdout.splitlines() if "-exec): ok: " in line}
-    wanted = {"shebang", "terminal", "service", "no input", "long output", "default", "bom", "path"}
+    wanted = {"shebang", "terminal", "private", "service", "no input", "long output", "default", "bom", "path"}
     expect("scripts", answer.returncode == 0 and found == wanted, f"{wanted - found}\n{answer.stderr}")
 
     wide = script("wide.sh", "")
