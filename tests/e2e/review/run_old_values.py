@@ -162,6 +162,20 @@ class WithoutRecord(Reviewed):
 
 
 class Sources(Reviewed):
+    def test_a_preview_hides_each_kind_of_guess_in_both_languages(self):
+        self.write({
+            "tf/secrets.auto.tfvars": 'a = "marmot-file"\n', "tf/terraform.tfvars": 'b = "marmot-use"\n',
+            "tf/main.tf": PASSWORD + 'variable "a" {}\nvariable "b" {}\n' + data(
+                "a", 'input = ["file ${var.a}", "use ${var.b}", "name ${var.db_password}", { password = var.b }]'),
+            "cue/secrets.yaml": "a: marmot-file\n", "cue/main.cue": "@extern(embed)\n" + SPECIFICATION + (
+                '_f: _ @embed(file=secrets.yaml)\n_b: "marmot-use"\n_db_password: "marmot-name"\n'
+                "a: $tf.#Resource.terraform_data & "
+                '{input: ["file \\(_f.a)", "use \\(_b)", "name \\(_db_password)", {password: _b}]}\n')})
+        comment = self.out("plan", "-markdown", "-out=saved", "./...")
+        for word in ("file", "use", "name"):
+            self.assertEqual(comment.count(f'"{word} (withheld'), 2, comment)
+        self.assertNotIn("marmot", comment + self.read("saved") + self.says("plan -json ./..."))
+
     def test_a_variable_that_is_used_as_a_secret(self):
         self.write({"terraform.tfvars": f'mail = "{SECRET}"\n', "m/main.tf": 'variable "v" { sensitive = true }\n'})
         for use in (data("b", "input = { password = var.mail }"), block('module "m"', 'source = "./m"', "v = var.mail"),

@@ -51,6 +51,25 @@ class Environment(ProjectCase):
                               "audit", "console", "eval"}, starting)
         self.assertIn("TF_VAR_plain=visible", self.environment_of_providers(["plan"]))
 
+    def test_a_provider_is_asked_for_mutual_tls(self):
+        self.write(PROBED)
+        self.assertIn("PLUGIN_CLIENT_CERT=-----BEGIN CERTIFICATE", self.environment_of_providers(["plan"]))
+
+    def test_a_command_cannot_dump_core(self):
+        self.write(block('resource "terraform_data" "a"',
+                         block('provisioner "local-exec"', 'command = "ulimit -H -c >limit"')))
+        self.apply()
+        self.assertEqual(self.read("limit"), "0\n")
+
+    def test_a_deployment_neither_stores_nor_passes_an_ephemeral_input(self):
+        self.write("app/main.tf", TOKEN + block('resource "terraform_data" "a"', block(
+            'provisioner "local-exec"', 'command = "env >seen; echo ${var.token}"')))
+        shown = self.says("plan -markdown -out=saved ./...") + self.says("apply -auto-approve saved")
+        self.assertIn("TF_VAR_plain=visible", self.read("app/seen"))
+        self.assertNotIn(SECRET, shown)
+        for file in filter(lambda path: path.is_file(), self.path.rglob("*")):
+            self.assertNotIn(SECRET.encode(), file.read_bytes(), file)
+
 
 class KeyProviders(ProjectCase):
     def configure(self, provider, *arguments):
