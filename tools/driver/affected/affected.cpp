@@ -24,6 +24,7 @@
 #include "tools/driver/affected/shared_settings.h"
 #include "tools/driver/affected/survey.h"
 #include "tools/driver/compile/language.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/repository/directories.h"
 #include "tools/driver/repository/link_resolver.h"
 #include "tools/driver/repository/pattern.h"
@@ -133,9 +134,7 @@ class Reach {
     }
     if (environment.empty() || known.contains(environment)) return {};
     for (const Root& root : roots_) known.insert(root.survey.patterns.begin(), root.survey.patterns.end());
-    return fmt::format("no root has the environment `{}`; {}", printable(environment),
-                       known.empty() ? "`pravoc discover` prints a `pravoc.hcl` that declares some"
-                                     : fmt::format("there are `{}`", fmt::join(known, "`, `")));
+    return driver::unknown_environment_text(environment, known);
   }
 
   // Its backend is gone with it, so it may have written any state that no other root surely writes.

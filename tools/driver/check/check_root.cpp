@@ -17,6 +17,7 @@
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/preflight.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/repository/libraries.h"
 
 namespace pravo::driver {
@@ -90,6 +91,11 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   CompileOptions compile_options = root_compile_options(options, *root);
   if (options.shares_tags && !options.tags.empty() && !is_specification_directory(options.directory))
     compile_options.tags.clear();
+  if (!options.only_environment.empty()) {
+    std::vector<frontend::VarArgument> read_later;  // by read_value_sets()
+    add_environment_inputs(in_root(options.environment, options.directory, options.only_environment), read_later,
+                           compile_options.tags);
+  }
   const auto load = [&] { return load_sources(compile_options); };
   root->compilation = load();
   root->schemas.add(

@@ -1,4 +1,4 @@
-// Checks one root module. `pravoc check` and the language server both call this, so they report the same diagnostics.
+// Checks one root module, for `pravoc check` and the language server. The editor omits secrets in variable files.
 #pragma once
 
 #include <memory>
@@ -33,6 +33,7 @@ struct RootOptions : frontend::LoadOptions {
   bool whole_root = true;      // false: the editor needs no findings of evaluation, as for a slice
   FixDetail fixes = FixDetail::Edits;
   std::set<std::string> rotate;  // see MigrationOptions
+  std::string only_environment;  // empty: the values of all environments are evaluated
 };
 
 inline constexpr std::string_view kPartsWithErrors = "the parts that have errors";

@@ -63,13 +63,18 @@ std::vector<EnvironmentSetting> listed_environments(Compilation& c) {
 
 RootDescription checked_description(Compilation& c, const RootOptions& options) {
   const std::string directory = c.environment.resolve(options.directory);
-  const auto& [root, diags] = described_root(c, options.directory);
-  for (const Diagnostic& d : diags.all()) c.diags.add(d);
+  const auto& [listed, diags] = described_root(c, options.directory);
+  // A name that matches a pattern is described only on request.
+  const bool may_match = !options.only_environment.empty() && !listed.patterns.empty();
+  RootDescription root =
+      may_match ? describe_root(directory, c.sources, c.names, c.diags, options.only_environment) : listed;
+  if (!may_match) c.diags.append(Diagnostics(diags));
   if (root.environments.empty() && root.samples.empty()) return root;
   const repository::RootStates states(repository::backend_of(c, load::real_path(directory).value_or("/")), root, "");
   for (const RootEnvironment& one : root.environments) {
     for (const std::string& path : one.backend_files)
-      if (load::file_kind(load::join_path(directory, path)) == load::FileKind::Missing)
+      if (one.is_selected_by(options.only_environment) &&
+          load::file_kind(load::join_path(directory, path)) == load::FileKind::Missing)
         c.diags.emit(one.header, diag::FileUnreadable, load::join_path(options.directory, path),
                      "no such file or directory");
     if (!c.diags.has_errors()) check_declaration(c, root, states, one);
@@ -131,10 +136,19 @@ ValueSet unread_set(const RootEnvironment& environment) {
   return {.description = describe_environment(environment), .is_known = false, .environment = environment};
 }
 
+// A root that declares no environments is checked as usual.
+bool is_selected_environment(const RootEnvironment& environment, const RootOptions& options) {
+  return environment.is_guessed || environment.is_selected_by(options.only_environment);
+}
+
+// An environment that is not selected only shows which values the others lack, so its faults are not reported.
 ValueSet read_set(Compilation& c, const RootOptions& options, const RootEnvironment& environment,
                   std::span<const SourceRange> ranges = {}) {
   ValueSet set = unread_set(environment);
+  std::optional<Diagnostics> before;
+  if (!is_selected_environment(environment, options)) before = c.diags;
   std::optional<EnvironmentInputs> inputs = read_environment_inputs(c, options, environment, ranges);
+  if (before) c.diags = std::move(*before);
   if (!inputs) return set;
   set.inputs = std::move(inputs->values);
   set.values = values_or_unknowns(c, set.inputs, environment.is_guessed && lacks_plain_value(c, set.inputs));
@@ -294,7 +308,7 @@ bool has_only_shared_files(const Compilation& c, const ValueSet& set) {
 }
 
 // A required variable that no environment sets comes from elsewhere.
-void report_lacking_values(Compilation& c, std::vector<ValueSet>& sets) {
+void report_lacking_values(Compilation& c, const RootOptions& options, std::vector<ValueSet>& sets) {
   std::set<std::string> elsewhere;
   const ModuleBody& root = c.program->body(ModuleId(0));
   for (const VariableInfo& variable : root.variables) {
@@ -304,7 +318,8 @@ void report_lacking_values(Compilation& c, std::vector<ValueSet>& sets) {
     });
     if (setter == sets.end() || !needs_value_from_file(root, variable)) continue;
     for (ValueSet& set : sets) {
-      if (!set.is_known || set.has_errors || set.inputs.contains(variable.name) || !set.environment->unit.empty())
+      if (!set.is_known || set.has_errors || set.inputs.contains(variable.name) || !set.environment->unit.empty() ||
+          !is_selected_environment(*set.environment, options))
         continue;
       if (has_only_shared_files(c, set)) {
         elsewhere.insert(set.name());
@@ -372,7 +387,8 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
     mark_placeholders(c, sets);
     add_unit_sets(c, options, sets);
   }
-  report_lacking_values(c, sets);
+  report_lacking_values(c, options, sets);
+  std::erase_if(sets, [&](const ValueSet& set) { return !is_selected_environment(*set.environment, options); });
   if (has_file) report_values_of_other_files(c, options);
   if (has_file || (!is_declared && !needs_environment(c, sets)))
     sets.insert(sets.begin(), plain_set(c, has_file, library, found.open_variables));

@@ -6,7 +6,9 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "runtime/support/visible.h"
 #include "tools/driver/compile/remembered.h"
 #include "tools/driver/compile/workspaces.h"
 
@@ -84,6 +86,12 @@ std::optional<RootEnvironment> selected_environment(const Environment& process) 
   const auto root = description_of(process.resolve("."), name);
   const RootEnvironment* found = find_environment(*root, name);
   return found == nullptr ? std::nullopt : std::optional(*found);
+}
+
+std::string unknown_environment_text(const std::string& name, const std::set<std::string>& known) {
+  return fmt::format("no root has the environment `{}`; {}", printable(name),
+                     known.empty() ? "`pravoc discover` prints a `pravoc.hcl` that declares some"
+                                   : fmt::format("there are `{}`", fmt::join(known, "`, `")));
 }
 
 void add_environment_inputs(const Environment& process, std::vector<frontend::VarArgument>& variables,

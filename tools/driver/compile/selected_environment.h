@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,9 @@ std::string environment_of_workspace(const std::string& directory, const std::st
 const RootEnvironment* find_environment(const RootDescription& root, const std::string& name);
 // Also nothing if the choice is invalid, which check_environment() reports before any state is opened.
 std::optional<RootEnvironment> selected_environment(const Environment& process);
+
+// For a name that none of several roots has. `known` has their names and patterns.
+std::string unknown_environment_text(const std::string& name, const std::set<std::string>& known);
 
 // Puts its variable files and tags before those of the command line.
 void add_environment_inputs(const Environment& process, std::vector<frontend::VarArgument>& variables,

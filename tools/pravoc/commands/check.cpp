@@ -2,6 +2,7 @@
 #include <chrono>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -10,12 +11,15 @@
 #include <CLI/CLI.hpp>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/check_run.h"
 #include "tools/driver/check/find_roots.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/pravoc/formats/check_output.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/environment_option.h"
 #include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/check_report.h"
@@ -53,6 +57,21 @@ bool read_schema_files(const CheckFlags& options, std::vector<std::shared_ptr<Sc
   return true;
 }
 
+// Empty if one of the directories has the environment.
+std::string fault_of_environment(const std::vector<std::string>& directories, const std::string& name) {
+  std::set<std::string> known;
+  for (const std::string& directory : directories) {
+    const auto root = driver::description_of(directory, name);
+    // The check reports the errors of `pravoc.hcl`.
+    if (driver::find_environment(*root, name) != nullptr || (root->has_diagnostics && root->environments.empty()))
+      return {};
+    for (const driver::RootEnvironment& one : root->choices_for(name))
+      if (!one.name.empty()) known.insert(one.name);
+    known.insert(root->patterns.begin(), root->patterns.end());
+  }
+  return driver::unknown_environment_text(name, known);
+}
+
 // Nothing after an error.
 std::optional<driver::CheckRequest> make_check_request(const CheckFlags& flags, Session& session) {
   driver::CheckRequest request;
@@ -65,6 +84,11 @@ std::optional<driver::CheckRequest> make_check_request(const CheckFlags& flags, 
     report_error(session, diag::NothingToRun.kind, request.roots.error);
     return std::nullopt;
   }
+  if (const std::string& name = flags.root.only_environment; !name.empty())
+    if (std::string fault = fault_of_environment(request.roots.directories, name); !fault.empty()) {
+      report_error(session, diag::EnvironmentNotSelected.kind, std::move(fault));
+      return std::nullopt;
+    }
   request.root.shares_tags = request.roots.from_pattern || request.roots.directories.size() > 1;
   request.excerpts = flags.json      ? driver::Excerpts::Lines
                      : flags.compact ? driver::Excerpts::None
@@ -166,6 +190,7 @@ void add_check_command(CLI::App& app, Session& session) {
       ->add_option("--test-directory", options->root.test_directory,
                    "Additional directory to search for test files (default: tests)")
       ->type_name("DIR");
+  add_environment_filter(*command, options->root.only_environment);
   add_tag_option(*command, options->root.tags);
   VariableOptions variables(*command);
   command->callback([options, variables, format, &session] {

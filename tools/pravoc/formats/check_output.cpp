@@ -22,6 +22,9 @@ bool CheckOutput::prepare(driver::CheckRequest& request, const std::vector<std::
   if (is_for_ci() && request.root.prove) throw CLI::ValidationError("`-prove` needs `-format text` or `-format json`");
   if (flags_.update_baseline && !flags_.baseline)
     throw CLI::ValidationError("`-update-baseline` needs `-baseline FILE`");
+  is_partial_ = !request.root.only_environment.empty();
+  if (flags_.update_baseline && is_partial_)
+    throw CLI::ValidationError("`-update-baseline` would drop the findings of other environments; omit `-environment`");
   if (flags_.baseline) {
     if (flags_.baseline->empty()) throw CLI::ValidationError("`-baseline` needs the name of a file");
     baseline_.emplace(*flags_.baseline, arguments);
@@ -62,7 +65,7 @@ void CheckOutput::suppress(driver::CheckResult& result) {
       return report_error(session_, diag::OutputNotWritten.kind, problem);
     session_.err().write(fmt::format("Updated the baseline `{}`: {} added, {} removed, {} kept.\n",
                                      printable(*flags_.baseline), baseline_->size() - kept, stale, kept));
-  } else if (stale > 0) {
+  } else if (stale > 0 && !is_partial_) {
     session_.err().write(fmt::format("{} of the baseline no longer {}; `-update-baseline` removes {}.\n",
                                      stale == 1 ? "1 finding" : fmt::format("{} findings", stale),
                                      stale == 1 ? "occurs" : "occur", stale == 1 ? "it" : "them"));

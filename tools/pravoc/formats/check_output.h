@@ -39,6 +39,7 @@ class CheckOutput {
  private:
   const CheckOutputFlags& flags_;
   Session& session_;
+  bool is_partial_ = false;  // only one environment is checked
   std::string first_argument_;
   std::optional<driver::Baseline> baseline_;
   std::mutex mutex_;
