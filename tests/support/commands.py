@@ -7,7 +7,7 @@ FAILING_PEER = pathlib.Path(__file__).resolve().with_name("failing_peer.sh")
 COMMANDS = {
     "affected": ["-since=HEAD -json"], "compare": ["-with=PEER"], "discover": [""], "drift": ["", "-json", "-markdown"],
     "check": ["", "-prove"], "audit": [""], "init": [""], "get": [""], "validate": [""], "fmt": ["-check"],
-    "providers": ["", "schema -json"], "modules": ["-json"],
+    "providers": ["", "schema -json"], "modules": ["-json"], "schema": ["terraform_data"],
     "plan": ["", "-incremental", "-minimal-refresh", "-summary"],
     "why": ["ADDRESS", "-json ADDRESS"], "query": [""], "show": ["", "-json"],
     "output": [""], "graph": ["", "-type=plan"], "state": ["list", "show ADDRESS", "identities -json", "pull"],

@@ -31,6 +31,7 @@
 #include "tools/pravoc/commands/discover.h"
 #include "tools/pravoc/commands/drift.h"
 #include "tools/pravoc/commands/install_commands.h"
+#include "tools/pravoc/commands/schema.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
 #include "tools/pravoc/options/display_flags.h"
@@ -149,6 +150,7 @@ void add_commands(CLI::App& app, Session& session) {
   add_console_command(app, session);
   add_eval_command(app, session);
   add_cue_commands(app, session);
+  add_type_schema_command(app, session);
   add_functions_command(app, session);
   add_ir_command(app, session);
   add_explain_command(app, session);

@@ -71,13 +71,6 @@ constexpr std::string_view kLifecycleDefinition = R"cue(
 }
 )cue";
 
-std::string package_name_of(std::string_view type) {
-  std::string name(type);
-  std::ranges::replace(name, '-', '_');
-  if (!name.empty() && name[0] >= '0' && name[0] <= '9') name.insert(0, "p");
-  return is_keyword(name) ? name + "_" : name;
-}
-
 void write_provider(SchemaWriter& out, const SchemaBlock& configuration) {
   out.text("\n");
   out.comment(configuration.description, 0);
@@ -130,6 +123,13 @@ void write_function(SchemaWriter& out, std::string_view name, const SchemaFuncti
 }
 
 }  // namespace
+
+std::string package_name_of(std::string_view type) {
+  std::string name(type);
+  std::ranges::replace(name, '-', '_');
+  if (!name.empty() && name[0] >= '0' && name[0] <= '9') name.insert(0, "p");
+  return is_keyword(name) ? name + "_" : name;
+}
 
 GeneratedFile module_file() {
   return {"cue.mod/module.cue", "module: \"estate.local/specification\"\nlanguage: version: \"v0.16.0\"\n"};

@@ -14,6 +14,9 @@ struct GeneratedFile {
   std::string text;
 };
 
+// The identifier of the package of a provider, such as `google_beta` for `google-beta`.
+std::string package_name_of(std::string_view type);
+
 // For a directory that is in no module yet.
 GeneratedFile module_file();
 

@@ -10,7 +10,7 @@ constexpr HelpGroup kCommandGroups[] = {
     {"Configuration commands", "validate fmt test get providers modules discover"},
     {"Review commands", "show output why graph audit compare affected drift"},
     {"State commands", "state workspace import query refresh recover taint untaint force-unlock"},
-    {"Language commands", "console eval functions cue ir metadata lsp"},
+    {"Language commands", "console eval schema functions cue ir metadata lsp"},
     {"Other commands", ""},
 };
 constexpr HelpGroup kUngroupedCommands[] = {{"Subcommands", ""}};

@@ -1,0 +1,59 @@
+#!/usr/bin/env python3
+# ctest-labels: terraform
+"""`pravoc schema TYPE` agrees with Terraform's schemas, in both languages."""
+import json
+import random
+import re
+import unittest
+
+from project_case import ProjectCase
+
+SOURCES = {"main.tf": 'resource "aws_vpc" "a" { mistake = var.missing }\n',
+           "main.cue": 'package e\nimport "pravo.dev/providers/hashicorp/aws"\n$aws: aws.#Provider\n'}
+TRAITS = ("required", "sensitive", "write_only")
+
+
+class Schema(ProjectCase):
+    providers = ("aws",)
+
+    def test_traits_are_those_of_the_provider(self):
+        self.write('provider "aws" {}')
+        self.terraform("init")
+        [provider] = json.loads(self.terraform("providers", "schema", "-json").stdout)["provider_schemas"].values()
+        types = provider["resource_schemas"]
+        for file, source in SOURCES.items():
+            self.fresh_directory()
+            self.write(file, source)
+            self.says("schema aws_vpc", "`hashicorp/aws` is not installed", "pravoc init", code=1)
+            self.pravoc("init")
+            for name in ["aws_db_instance", *random.Random(1).sample(sorted(types), 15)]:
+                shown = dict(re.findall(r'^  "?(\w+).* (?:#|//) (.*)', self.out("schema", name), re.M))
+                block = types[name]["block"]
+                self.assertEqual(set(shown), {*block["attributes"], *block.get("block_types", {})})
+                for key, attribute in block["attributes"].items():
+                    self.assertEqual([trait for trait in TRAITS if trait.replace("_", "-") in shown[key]],
+                                     [trait for trait in TRAITS if attribute.get(trait)], f"{name}.{key}")
+            self.says("schema aws_wafv2_web_acl", "see `pravoc schema aws_wafv2_web_acl.rule`")
+            self.says("schema aws_wafv2_web_acl.rule", "priority")
+        self.says("schema aws_subnet", "NAME: $aws.#Resource.aws_subnet & {", "vpc_id: string // required")
+
+    def test_its_cue_can_be_filled_in(self):
+        for name, field, value in (("random_pet", "prefix", '"web"'), ("null_resource", "triggers", '{a: "web"}')):
+            self.write("main.cue", 'package e\nimport "pravo.dev/pravo"\n')
+            form = re.sub(rf"^  (?!{field}).*\n", "", self.out("schema", name), flags=re.M)
+            self.write("main.cue", "package e\n" + re.sub(rf"({field}\S*) .*", rf"\1 {value}", form))
+            self.says("plan", '"web"')
+
+    def test_built_in_types_and_mistakes(self):
+        self.write("resource {")
+        self.says("schema random_password", 'resource "random_password" "NAME" { ', "length = number # required",
+                  "see also `pravoc schema ephemeral.random_password`")
+        self.says("schema data.terraform_remote_state", 'data "terraform_remote_state"', "backend = string")
+        self.says("schema provider.tls", 'provider "tls" {')
+        self.says("schema random_pasword", "did you mean `random_password`?", code=1)
+        self.says("schema data.random_password", "has the type `data.random_password`", code=1)
+        self.says("schema random_password.length", "no nested block `length`", code=1)
+
+
+if __name__ == "__main__":
+    unittest.main()
