@@ -10,6 +10,7 @@ import zipfile
 import contract_repository
 import peers
 from fixtures import GATE, holds_state, instances, mentions, wait_until
+from project_case import needs
 from proxy import Fault
 
 RELEASE = """
@@ -114,6 +115,26 @@ class Contract(contract_repository.RepositoryContract):
             waiting.finish()
             self.assertEqual(self.release(), release)
 
+    @needs("terraform-1.15")
+    def test_terraform_and_pravoc_exclude_each_other(self):
+        module = 'resource "terraform_data" "a" {\n  triggers_replace = timestamp()%s}\n' % GATE
+        theirs, ours = self.checkout(module, self.fixture.port, peer=True), self.checkout(module)
+        for holder, other in ((ours, theirs), (theirs, ours)):
+            running = self.hold(holder)
+            self.assertIn("Error acquiring the state lock", other.run("plan", "-no-color", code=1).output)
+            self.open_gate(holder)
+            running.finish()
+
+    def test_the_directory_of_a_killed_run_recovers_it(self):
+        checkout = self.checkout('resource "ledger_object" "a" { label = "a" }\n'
+                                 'resource "terraform_data" "b" {\n  input = ledger_object.a.id%s}\n' % GATE)
+        self.hold(checkout).kill()
+        objects = self.real_objects()
+        if self.fixture.name == "consul":  # its session would take up to 30 seconds to expire
+            self.fixture.break_lock(self.state)
+        self.after_kill(checkout, "apply", "-auto-approve")
+        self.assertEqual((self.real_objects(), self.recorded_objects().keys()), (objects, objects.keys()))
+
     def test_the_lock_of_a_killed_run_can_be_removed(self):
         self.hold(self.deployed(), "-var=release=r2").kill()
         other = self.checkout(RELEASE)
@@ -163,7 +184,10 @@ class Contract(contract_repository.RepositoryContract):
         other = self.checkout({"main.cue": SPECIFICATION % "r1"})
         other.run("plan", "-detailed-exitcode")
         other.write({"main.cue": SPECIFICATION % "r2"})
-        other.apply()
+        other.run("plan", "-out=saved")
+        for secret in self.fixture.secrets:
+            self.assertNotIn(secret, (other.path / "saved").read_text())
+        other.run("apply", "saved")
         self.assertEqual(first.run("output", "-raw", "release").output, "r2")
         self.assertEqual(list(self.real_objects().values()), ["r2"])
 

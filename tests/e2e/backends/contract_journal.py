@@ -4,6 +4,7 @@ import json
 from contract import Contract, is_write
 from fixtures import GATE, holds_state, mentions, wait_until
 from proxy import Fault
+from working_directory import encryption
 
 THREE = """
 resource "ledger_object" "part" {
@@ -66,6 +67,19 @@ class JournalContract(Contract):
         self.expect_recovery(self.checkout(THREE), objects)
         later = self.checkout(THREE).run("plan", "-detailed-exitcode")
         self.assertNotRegex(later.output, r"\[(state-recovered|journal-[a-z-]+)\]")
+
+    def test_the_uploaded_journal_of_an_encrypted_state_is_encrypted(self):
+        module = THREE.replace("part $", "MARKED $") + f"terraform {{\n encryption {{{encryption()}}}\n}}\n"
+        checkout = self.checkout(module)
+        running = self.hold(checkout)
+
+        def is_sent(text):
+            return any(mentions(exchange.request, text) for exchange in self.proxy.exchanges)
+
+        wait_until(lambda: is_sent('{"result":"ledger_object.'), "a result is uploaded")
+        self.open_gate(checkout)
+        running.finish()
+        self.assertFalse(is_sent("MARKED"))
 
     def test_a_directory_that_comes_back_resurrects_nothing(self):
         first = self.checkout(THREE)

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """The contract of remote backends, on `http`."""
 import json
 import unittest

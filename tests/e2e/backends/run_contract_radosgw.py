@@ -103,6 +103,7 @@ class Unversioned(contract_journal.JournalContract):
 
 class Versioned(contract_journal.JournalContract):
     make_fixture = VersionedFixture
+    test_terraform_and_pravoc_exclude_each_other = None  # Terraform overwrites the lock on this store
 
 
 if __name__ == "__main__":

@@ -9,6 +9,7 @@ from guarded_project import GuardedProject
 from harness import peers
 from mock_hosted import HOST, TOKEN, Fixture, refusal, reply, variable
 from project_case import block, needs
+from working_directory import encryption
 
 MODULE = """
 variable "replicas" { default = 1 }
@@ -142,6 +143,17 @@ class Hosted(CloudTest):
         self.assert_only_read(reader)
         self.checkout(backend('name = "new"')).says("init", "created the workspace `acme/new`", "[hosted-workspace]")
         self.assertEqual(self.fixture.workspaces["new"].mode, "local")
+
+    def test_an_encrypted_state_uploads_no_outputs(self):
+        self.deployed(TF_ENCRYPTION=encryption())
+        self.assertIn(b"encrypted_data", self.shop.versions[-1]["text"])
+        self.assertEqual(self.shop.outputs, {})
+
+    def test_a_token_in_the_block_is_in_no_saved_plan(self):
+        text = backend()["backend.tf"].replace("organization", f'token = "{TOKEN}ci"\norganization')
+        project = self.deployed({"backend.tf": text})
+        project.run("plan", "-out=saved")
+        self.assertNotIn(TOKEN, project.read("saved") + project.run("show", "-json", "saved").stdout)
 
     def test_apply_needs_the_lock(self):
         project = self.deployed()
