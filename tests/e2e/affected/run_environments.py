@@ -103,6 +103,14 @@ class Runs(Repository):
         self.app("state list -environment=dev", "[environment-conflict]", code=1, TF_WORKSPACE="prod")
         self.app("init -environment=dev -reconfigure -backend-config=retry_max=1")
 
+    def test_drift_neither_locks_nor_writes_a_remote_state(self):
+        self.declare("http")
+        self.says("init ./...")
+        self.estate.apply("./...")
+        self.server.requests.clear()
+        self.says("drift ./...", "2 clean")
+        self.assertEqual({request.method for request in self.server.requests}, {"GET"})
+
     def test_changed_settings_need_init(self):
         self.declare("http")
         self.app("plan -environment=dev", "`pravoc init -environment=dev`", code=1)

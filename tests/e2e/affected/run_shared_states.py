@@ -103,6 +103,19 @@ class Undeclared(EstateCase):
             self.estate.write("pravoc.hcl", settings)
             self.assert_quiet()
 
+    def test_a_declared_copy_is_refused_by_each_kind_of_apply(self):
+        self.estate.write("pravoc.hcl", block('roots "*"', 'environments = ["prod"]'))
+        self.estate.says("init ./...")
+        self.db("plan -environment=prod -destroy -out=saved")
+        self.estate.write("db/main.tf", "")
+        self.estate.says("plan -out=changes ./...", "1 to destroy")
+        self.estate.write("copy/main.tf", SHARED)
+        before = self.estate.read("states/one")
+        for command in ("-chdir=db apply saved", "apply -auto-approve ./...", "apply -auto-approve db/...",
+                        "apply -auto-approve -only=db ./...", "apply changes"):
+            self.estate.says(command, "have the same state", code=1)
+        self.assertEqual(self.estate.read("states/one"), before)
+
     def test_the_state_that_the_run_opens_counts(self):
         self.estate.write("copy/main.tf", SHARED)
         self.db("init -force-copy -backend-config=path=../states/two")
@@ -142,6 +155,9 @@ class Undeclared(EstateCase):
         self.estate.says("init ./...")
         self.estate.apply(cwd="a")
         self.estate.says("apply -strict -auto-approve", "`../a`", "[shared-state]", cwd="b", code=1)
+        self.estate.write("pravoc.hcl", block('roots "*"', 'environments = ["prod"]'))
+        for command in ("check ./...", "-chdir=b init -environment=prod", "apply -auto-approve ./..."):
+            self.estate.says(command, "have the same state", code=1)
 
 
 if __name__ == "__main__":
