@@ -10,6 +10,13 @@ from roots import Roots, data, output, reads, runs
 
 SECRET = "Zq7vK2xw9Rt4Lm8p"
 FROM_OUTSIDE = reads("outside") + data("a", "input = jsondecode(local.up)")
+SPECIFICATION = f"""package main
+import "pravo.dev/providers/hashicorp/local"
+_name: string @tag(name)
+_db_password: "{SECRET}"
+$local: local.#Provider
+page: $local.#Resource.local_file & {{filename: _name, content: "x \\(_db_password)"}}
+"""
 
 
 class ChangeSets(Roots):
@@ -168,6 +175,31 @@ class ChangeSets(Roots):
                 for value in (f.format(SECRET + n) for f in ("{}", "x {}", "pg://u:{}@h") for n in "12"):
                     self.assertNotIn(hashlib.sha256((salt + value).encode()).hexdigest()[:16], text)
                 self.assertNotIn(SECRET, text + self.says("apply changes"))
+
+    def test_a_specification(self):
+        self.environment["PRAVO_OWN_PROVIDERS"] = "local"
+        self.write({"cue.mod/module.cue": 'module: "example.test/m"\nlanguage: version: "v0.16.0"\n',
+                    "net/main.cue": SPECIFICATION})
+        self.says("init ./...")
+        self.approve("-t=name=a")
+        forms = ("", "-json", "-markdown", "-html")
+        self.assertNotIn(SECRET, self.read("changes") + "".join(self.says(f"show {form} changes") for form in forms))
+        self.assertEqual(self.deploy("-t=name=b", code=1), {"net": "refused"})
+        self.write("net/main.cue", SPECIFICATION.replace(SECRET, "other"))
+        self.assertEqual(self.deploy("-t=name=a", code=1), {"net": "refused"})
+        self.write("net/main.cue", SPECIFICATION)
+        for status in ("applied", "already-applied"):
+            self.assertEqual(self.deploy("-t=name=a"), {"net": status})
+        self.remove("net/a")
+        for form in forms[:3]:
+            self.assertNotIn(SECRET, self.says(f"drift -t=name=a {form} ./...", "page", code=2))
+
+    def test_another_backend_stops_all_roots(self):
+        self.write({"a/main.tf": data("a"), "b/main.tf": data("a") + block("terraform", 'backend "local" {}')})
+        self.says("init -backend-config=path=one", cwd="b")
+        self.approve()
+        self.says("init -reconfigure -backend-config=path=two", cwd="b")
+        self.assertEqual(self.deploy(code=1), {"a": "waiting", "b": "refused"})
 
     def test_files_that_cannot_be_applied(self):
         self.chain()

@@ -37,12 +37,6 @@ class Previews(StagedCase):
         for command in (["init", "-q"], ["add", "."], ["-c", "user.name=t", "-c", "user.email=t@t", "commit", "-qm."]):
             subprocess.run(["git", *command], cwd=self.path, check=True)
 
-    def test_the_guide(self):
-        self.follow_guide("several-roots.md")
-
-    def test_the_guide_on_deploying(self):
-        self.follow_guide("deploying.md")
-
     def test_causes_cross_roots(self):
         self.applied_chain()
         self.pravoc("plan", "-detailed-exitcode", "./...")

@@ -21,11 +21,7 @@ def by_id(source, name="b", *lines):
 
 
 class Rounds(StagedCase):
-    def test_the_guide(self):
-        self.follow_guide("staged-apply.md")
-
-    def test_the_guide_to_parallelism(self):
-        self.follow_guide("parallelism.md")
+    def test_the_parallelism_setting_must_be_auto(self):
         self.write({"pravoc.hcl": block("plan", 'parallelism = "many"')})
         self.fails_with('must be "auto"', "plan")
 

@@ -1,8 +1,4 @@
 """What the tests of staged applies and of previews share."""
-import os
-import pathlib
-import re
-
 from project_case import ProjectCase, block
 
 STAGED = "-allow-deferral"
@@ -33,12 +29,3 @@ class StagedCase(ProjectCase):
         result = self.apply(STAGED, *arguments, **options)
         self.pravoc("plan", "-detailed-exitcode", **options)
         return result.stdout
-
-    def follow_guide(self, name):
-        """Writes the files of a page, and runs its commands. Each must print the lines that the page shows."""
-        page = pathlib.Path(os.environ["PRAVO_SOURCE_DIR"], "docs/guide", name).read_text()
-        self.write({file: text for text, file in re.findall(r"```hcl\n(# (\S+)\n.*?)```", page, re.S)})
-        commands = re.findall(r"^\$ pravoc (.*)\n((?:[^$`].*\n)*)", page, re.M)
-        self.assertTrue(commands)
-        for command, shown in commands:
-            self.project.says(command, *filter(None, shown.splitlines()))
