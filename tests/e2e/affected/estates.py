@@ -40,8 +40,8 @@ def specification(body, *imports):
 
 
 def guide_block(language, text):
-    """The one code block of the CI guide that has the text."""
-    blocks = re.findall(rf"```{language}\n(.*?)```", (SOURCE / "docs/guide/ci.md").read_text(), re.S)
+    """The one code block of the CI recipes that has the text."""
+    blocks = re.findall(rf"```{language}\n(.*?)```", (SOURCE / "docs/reference/ci.md").read_text(), re.S)
     block, = (block for block in blocks if text in block)
     return block
 

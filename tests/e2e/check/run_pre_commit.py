@@ -29,7 +29,7 @@ def body(top):
     for repository in (hooks, user):
         run(repository, "git", "init")
     commit(hooks, {".pre-commit-hooks.yaml": (SOURCE / ".pre-commit-hooks.yaml").read_text()})
-    guide = (SOURCE / "docs/guide/ci.md").read_text()
+    guide = (SOURCE / "docs/reference/ci.md").read_text()
     strict = re.search(r"```yaml\n(# \.pre-commit-config.*?)```", guide, re.S)[1]
     strict = strict.replace("URL_OF_THE_PRAVO_REPOSITORY", str(hooks.path))
     strict = strict.replace("COMMIT", repr(run(hooks, "git", "rev-parse", "HEAD").stdout.strip()))

@@ -30,7 +30,8 @@ STAND_INS = {"github/codeql-action/upload-sarif@v4": "grep -q '\"2.1.0\"' pravoc
 
 
 def workflows():
-    guide = "".join(page.read_text() for page in (SOURCE / "docs/guide").glob("*.md"))
+    manual = [*(SOURCE / "docs/guide").glob("*.md"), *(SOURCE / "docs/reference").glob("*.md")]
+    guide = "".join(page.read_text() for page in manual)
     return {name: text for text, name in re.findall(r"```yaml\n(name: (\w+)\n.*?)```", guide, re.S)}
 
 
