@@ -1,69 +1,44 @@
 #!/usr/bin/env bash
-# The main job in a minute: a leak with its whole path, found before anything runs; then a plan and an apply.
-# First with a Terraform configuration, then with a specification in CUE.
+# A leak, its fix, the apply, and the proof that nothing was stored.
 # `tools/dev demo` builds pravoc and runs this with PRAVOC set to it.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-pravoc=${PRAVOC:?set PRAVOC to the built pravoc}
+program=${PRAVOC:?set PRAVOC to the built pravoc}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-show() { printf '\n$ %s\n' "$*"; }
-
-find_leak() {
-  show pravoc check "$@"
-  if "$pravoc" check "$@"; then
-    echo "the demo expected check to find the leak" >&2
-    exit 1
-  fi
+step() { printf '\n== %s\n\n' "$*"; }
+pravoc() { "$program" "$@"; }
+run() {
+  printf '$ %s\n' "$*"
+  "$@"
+}
+fail() {
+  echo "$*" >&2
+  exit 1
 }
 
-cp -r "$here/fixed" "$here/leak" "$here/specification" "$work/"
+# The demo installs nothing, so the settings of this machine do not matter.
+export TF_CLI_CONFIG_FILE=/dev/null
+cp -r "$here/leak" "$work/"
 cd "$work"
 
-find_leak leak
+step "1. The leak: a token would end up in the state"
+if run pravoc check leak; then fail "check did not find the leak"; fi
 
-cd fixed
-show "pravoc check"
-"$pravoc" check
+step "2. The fix, in leak/modules/service/main.tf"
+cd leak
+(diff -U0 modules/service/main.tf "$here/fixed/main.tf" || true) | tail -n +4
+cp "$here/fixed/main.tf" modules/service/main.tf
 
-show "pravoc plan -var deploy_token=... -out plan.bin"
-"$pravoc" plan -var "deploy_token=plan-time-token" -out plan.bin
+step "3. The apply"
+token=correct-horse-battery
+run export TF_VAR_deploy_token=$token
+run pravoc plan -summary -out=saved
+run pravoc apply -concise saved
 
-show "pravoc apply -var deploy_token=... plan.bin"
-"$pravoc" apply -var "deploy_token=apply-time-token" plan.bin
-
-show "pravoc output"
-"$pravoc" output
-
-if grep -rqE '(plan|apply)-time-token' .; then
-  echo "a token was written to disk" >&2
-  exit 1
-fi
-printf '\nNeither token is in any file that pravoc wrote.\n'
-
-# The built-in tls provider has the write-only argument, and needs no download.
-export PRAVO_OWN_PROVIDERS=all
-show "cd ../specification"
-cd ../specification
-
-show "cat main.cue leak.cue"
-cat main.cue leak.cue
-
-find_leak
-
-show "rm leak.cue"
-rm leak.cue
-
-show "pravoc apply -auto-approve"
-"$pravoc" apply -auto-approve
-
-show "grep -r private_key_pem_wo: pravo.state/resources"
-grep -r private_key_pem_wo: pravo.state/resources
-
-if grep -rq 'PRIVATE KEY' .; then
-  echo "the key was written to disk" >&2
-  exit 1
-fi
-printf '\nThe key signed both certificates, and is in no file that pravoc wrote.\n'
+step "4. The proof"
+run pravoc check -prove
+if run grep -r $token .; then fail "the token was written to disk"; fi
+echo "The token is in no file: not in the state, and not in the saved plan."
