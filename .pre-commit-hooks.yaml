@@ -1,4 +1,4 @@
-# Hooks for pre-commit (docs/guide/ci.md). They run the pravoc on PATH.
+# Hooks for pre-commit (docs/reference/ci.md). They run the pravoc on PATH.
 - id: pravoc-check
   name: pravoc check
   description: Check every root module and specification of the repository
