@@ -43,7 +43,7 @@ endif()
 
 # pravo_batches(VARIABLE NAME) replaces a library's sources by files that include up to PRAVO_BATCH of them each. Most of
 # the time of a compiler goes into headers, which are read once then. Names in anonymous namespaces must therefore be
-# unique within a layer. CMake's own unity builds do the same with absolute paths, and no cache finds those again in
+# unique within a folder. CMake's own unity builds do the same with absolute paths, and no cache finds those again in
 # another folder. A batch is of one folder, so that a new source moves few others.
 function(pravo_batches variable name)
   if(NOT PRAVO_BATCH GREATER 1)
