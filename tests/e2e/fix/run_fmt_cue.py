@@ -25,8 +25,8 @@ class Format(Case):
 class WithoutCue(Format):
     def test_it_says_so(self):
         self.project.write("more.cue", PLAIN)
-        for arguments in ([], ["-check"]):
-            self.assertIn("skipped `main.cue` and 1 more", self.fmt(*arguments, PATH=os.devnull).stderr)
+        for arguments, code in (([], 0), (["-check"], 2)):
+            self.assertIn("skipped `main.cue` and 1 more", self.fmt(*arguments, code=code, PATH=os.devnull).stderr)
         self.assertIn("`cue` is not installed", self.fmt("main.cue", code=2, PATH=os.devnull).stderr)
         self.assertEqual(self.project.read("main.cue"), HEADER + UNTIDY)
 
