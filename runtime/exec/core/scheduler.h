@@ -79,6 +79,7 @@ class Scheduler {
   unsigned read_width(const void* provider) const;
   // The most operations that were in progress at once.
   size_t peak() const { return peak_; }
+  bool widens_reads() const { return widens_reads_; }
   // As offload(), for what ends something. It does not wait for operations that take long, nor do they wait for it.
   void offload_end(std::function<void()> work, std::function<void()> finish);
   bool is_ending() const { return ends_.under_way > 0; }

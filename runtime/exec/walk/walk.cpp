@@ -423,9 +423,15 @@ void Walk::end() {
         report_stalled(task);
         break;
       }
-  if (context_.widens_reads && scheduler_.peak() > context_.parallelism &&
-      std::ranges::count(diags_.all(), diag::ProviderError.kind, &Diagnostic::kind) > 0)
-    diags_.emit({}, diag::WideReads, scheduler_.peak());
+  if (context_.widens_reads && scheduler_.peak() > context_.parallelism) {
+    if (std::ranges::count(diags_.all(), diag::ProviderError.kind, &Diagnostic::kind) > 0)
+      diags_.emit({}, diag::WideReads, scheduler_.peak());
+    else if (!applying_ && !scheduler_.widens_reads() && !context_.stopping())
+      diags_.emit({}, diag::WideReads, scheduler_.peak())
+          .help(
+              "the reads that failed were repeated with success, but the server may have refused other clients too; if "
+              "they share its limit, pass `-parallelism=10`");
+  }
   reporter_.flush_provider_logs();
 }
 

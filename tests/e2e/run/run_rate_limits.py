@@ -90,7 +90,7 @@ class RateLimits(ProjectCase):
 
     def test_auto_passes_at_a_connection_limit(self):
         self.read_with_slots(blocks_client=False)
-        self.assertNotIn("wide-reads", self.says("plan -parallelism=auto"))
+        self.says("plan -parallelism=auto", "[wide-reads]", "may have refused other clients")
         self.assertGreater(self.refusals, 0)
 
     def test_auto_names_itself_when_the_server_blocks(self):
