@@ -1,7 +1,6 @@
 #include "tools/driver/compare/compare.h"
 
 #include <filesystem>
-#include <fstream>
 #include <sstream>
 #include <utility>
 
@@ -23,17 +22,6 @@
 namespace pravo::compare {
 
 namespace {
-
-// It sets no variable that would tell. A version manager may stand between the two.
-bool is_started_by_terragrunt() {
-  std::string name;
-  for (std::string process = "self"; !name.starts_with("terragrunt");) {
-    std::string status;
-    std::getline(std::ifstream("/proc/" + process + "/stat"), status);
-    if (!RE2::PartialMatch(status, R"(\((.*)\) . (\d+))", &name, &process)) return false;
-  }
-  return true;
-}
 
 // A step that returns false has set the reason.
 class RootComparer {

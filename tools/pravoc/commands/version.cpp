@@ -5,6 +5,7 @@
 
 #include "frontend/terraform/load/version.h"
 #include "runtime/install/lock_file.h"
+#include "tools/driver/compare/child.h"
 #include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"
 
@@ -12,12 +13,14 @@ namespace pravo::cli {
 
 namespace {
 
-void run_version(bool json, Session& session) {
+void run_version(bool json, bool is_flag, Session& session) {
   // The providers of the directory that one is in, by its lock file. A damaged one is for `init` to complain of.
   SourceManager sources;
   Diagnostics faults;
   const install::LockFile lock = install::read_lock_file(".", sources, faults);
-  const Dialect product = stands_in_for();
+  Dialect product = stands_in_for();
+  // Terragrunt runs `-version`, and would take pravoc's own version for that of a very old Terraform.
+  if (product == Dialect::NotChosen && is_flag && compare::is_started_by_terragrunt()) product = Dialect::Terraform;
   const std::string_view version = product == Dialect::OpenTofu ? kOpenTofuVersion : load::kLanguageVersion;
   if (json) {
     auto selections = nlohmann::ordered_json::object();
@@ -47,8 +50,8 @@ void add_version_command(CLI::App& app, Session& session) {
   auto* command = app.add_subcommand("version", "Show the pravoc, Terraform language and provider versions");
   auto json = std::make_shared<bool>(false);
   command->add_flag("--json", *json, "Print the result in the format of `terraform version -json`");
-  command->add_flag("-v,--version")->group("");
-  command->callback([json, &session] { run_version(*json, session); });
+  const CLI::Option* flag = command->add_flag("-v,--version")->group("");
+  command->callback([json, flag, &session] { run_version(*json, flag->count() > 0, session); });
 }
 
 }  // namespace pravo::cli
