@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
 
+#include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
@@ -85,7 +86,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     const std::unique_ptr<Run> run = runs_.open(root_, request, *this);
     std::optional<runtime::PlanOptions> options =
         run ? plan_options(request, run->addresses(), run->diags) : std::nullopt;
-    if (!options) return std::nullopt;
+    if (!options || (!request.out.empty() && !accepts_plain_text(*run))) return std::nullopt;
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->upstream = this;
     BaseProtection protection(base, *run);
@@ -134,6 +135,19 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       row.reasons = {"it is deferred, and may change"};
     }
     return run->close() ? std::optional(std::move(result)) : std::nullopt;
+  }
+
+  // A change set is one file for roots with different keys.
+  static bool accepts_plain_text(Run& run) {
+    if (run.plan_cipher() == nullptr) return true;
+    Diagnostic d(diag::NotEncrypted.kind, {});
+    d.message = "this root encrypts its saved plans, but a change set cannot be encrypted";
+    d.help =
+        "it would hold the planned values that are not secret; save a plan of this root alone, or apply `DIR/...` "
+        "directly";
+    if (run.enforces_plan_encryption()) d.severity = Severity::Error;
+    run.diags.add(std::move(d));
+    return !run.enforces_plan_encryption();
   }
 
   bool accepts_new_state(Run& run, const runtime::Plan& plan) {

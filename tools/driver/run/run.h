@@ -110,6 +110,7 @@ class Run {
   provider::Registry& providers() { return *providers_; }
   // Null: saved plans are not encrypted.
   const runtime::Cipher* plan_cipher() const { return encryption_.plan.get(); }
+  bool enforces_plan_encryption() const { return encryption_.enforces_plan; }
   // Whether a saved plan would hold an encrypted state in plain text.
   bool plan_exposes_state() const { return encryption_.state && !encryption_.plan; }
   const AddressSyntax& addresses() const { return *context_->program.addresses; }

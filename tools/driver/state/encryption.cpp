@@ -33,6 +33,7 @@ class CipherBuilder {
       out.remote_states = encryption::make_reading_cipher(std::move(remote), "a data source only reads");
     }
     out.plan = plan_cipher();  // last, when it is known which variables hold secrets
+    out.enforces_plan = settings_.plan && settings_.plan->enforced;
     out.is_unused = !settings_.parts.empty() && !out.state && !out.plan && !out.remote_states;
     return out;
   }

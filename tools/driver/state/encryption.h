@@ -15,6 +15,7 @@ struct Encryption {
   std::shared_ptr<const runtime::Cipher> plan;
   std::shared_ptr<const runtime::Cipher> remote_states;  // that data sources read; it also opens plain text
   bool is_unused = false;                                // there are keys or methods, and nothing that they apply to
+  bool enforces_plan = false;
 };
 
 // The compilation must be loaded, and may be of a specification or have no readable configuration. Variables that the
