@@ -15,6 +15,7 @@
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/plan/staging/endangered_objects.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/language.h"
 #include "tools/driver/run/plan_document.h"
 
 namespace pravo::driver {
@@ -109,6 +110,21 @@ void warn_of_nested_policies(const std::string& directory, Compilation& c) {
   }
 }
 
+// `plan DIR/...` may be started in a directory with policies, which the root does not inherit.
+void warn_of_policies_at_start(Compilation& c) {
+  const std::string start = Environment().absolute_directory();
+  if (start == c.environment.absolute_directory()) return;
+  const std::string directory = load::join_path(start, kPolicyDirectory);
+  std::error_code ignored;
+  const auto is_policy = [&](const std::string& path) {
+    return path.ends_with(".cue") && marker_of_file(path, c) == cue::PolicyMarker::Present;
+  };
+  if (std::ranges::any_of(entries_in(directory, c.environment, ignored), is_policy) && !has_sources(start) &&
+      !std::filesystem::equivalent(directory, c.environment.resolve(kPolicyDirectory), ignored))
+    c.diags.emit({}, diag::PolicySkipped, "./policy", "it is not in the root's directory")
+        .help("pass `-policy=policy`");
+}
+
 std::vector<std::string> files_of_policy_directory(Compilation& c) {
   const std::string directory(kPolicyDirectory);
   std::error_code error;
@@ -152,6 +168,7 @@ void Policies::load(const std::vector<std::string>& named, Compilation& compilat
     std::ranges::move(named_policies(path, compilation), std::back_inserter(required));
   if (named.empty()) {
     warn_of_misnamed_directories(compilation);
+    warn_of_policies_at_start(compilation);
     warn_of_nested_policies(std::string(kPolicyDirectory), compilation);
   }
   std::vector<std::string> paths = files_of_policy_directory(compilation);
