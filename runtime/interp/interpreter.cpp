@@ -7,9 +7,25 @@
 #include "ir/eval/withheld.h"
 #include "ir/functions/failure_cause.h"
 #include "ir/program/deferred_error.h"
+#include "ir/schema/builtin_schemas.h"
 #include "runtime/interp/machine.h"
 
 namespace pravo::runtime {
+
+namespace {
+
+// Whether `inst` is `other.outputs.name`, where `other` is a `#RemoteOutputs`.
+bool selects_remote_output(const ModuleBody& body, InstId inst) {
+  for (int step = 0; step < 2; ++step) {
+    if (body.inst(inst).kind != OpKind::Attr) return false;
+    inst = body.operand(inst, 0);
+  }
+  return std::ranges::any_of(body.resources, [&](const ResourceInfo& info) {
+    return info.inst == inst && info.provider_address == kPravoProvider;
+  });
+}
+
+}  // namespace
 
 InstanceKey Domain::key(uint32_t row) const {
   switch (kind) {
@@ -283,6 +299,12 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
       frame_.in_marked_loop() && !is_deferred ? withheld(body.inst(inst).kind, error).text() : error.text();
   Diagnostic fault = make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text);
   if (!is_deferred) fault.cause = failure_cause(in_.program_, body.inst(inst), error);
+  if (error.kind == EvalErrorKind::Missing && selects_remote_output(body, inst)) {
+    fault.range = body.range(inst);
+    fault.help =
+        "`#RemoteOutputs` leaves out sensitive outputs; read a secret from its store with an `#Ephemeral`. If the "
+        "output is new, apply the other root first";
+  }
   const FaultIndex index = add_fault(std::move(fault));
   in_.faults_[index].hit_limit = error.kind == EvalErrorKind::Limit;
   return index;

@@ -34,13 +34,13 @@ class Simulator : public provider::Provider {
   void stop() override { unconfigured().stop(); }
 
   provider::Messages validate_resource(const provider::ConfigRequest& request) override {
-    return options_.validator->validate(ResourceMode::Managed, request, options_.secret);
+    return validate(ResourceMode::Managed, request);
   }
   provider::Messages validate_data(const provider::ConfigRequest& request) override {
-    return options_.validator->validate(ResourceMode::Data, request, options_.secret);
+    return validate(ResourceMode::Data, request);
   }
   provider::Messages validate_action(const provider::ConfigRequest& request) override {
-    return options_.validator->validate(ResourceMode::Action, request, options_.secret);
+    return validate(ResourceMode::Action, request);
   }
 
   provider::StateResponse upgrade_resource_state(const provider::UpgradeRequest& request) override {
@@ -126,7 +126,7 @@ class Simulator : public provider::Provider {
   }
 
   provider::Messages validate_ephemeral(const provider::ConfigRequest& request) override {
-    return options_.validator->validate(ResourceMode::Ephemeral, request, options_.secret);
+    return validate(ResourceMode::Ephemeral, request);
   }
   provider::OpenResponse open_ephemeral(const provider::ConfigRequest& request) override {
     provider::OpenResponse response;
@@ -177,6 +177,16 @@ class Simulator : public provider::Provider {
 
  private:
   provider::Provider& unconfigured() const { return options_.validator->provider(); }
+  provider::Messages validate(ResourceMode mode, const provider::ConfigRequest& request) const {
+    provider::Messages messages = options_.validator->validate(mode, request, options_.secret);
+    for (provider::Message& message : messages)
+      if (message.severity == Severity::Error && !message.attribute.empty())
+        message.detail += fmt::format(
+            "{}A mock fills computed attributes with random text. If this value comes from one, set it in the "
+            "`defaults` of a `mock_resource` or `mock_data` block.",
+            message.detail.empty() ? "" : "\n\n");
+    return messages;
+  }
   const MockValues& values() const {
     static const MockValues kGenerated;
     return options_.values == nullptr ? kGenerated : *options_.values;

@@ -5,6 +5,7 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/foreign_names.h"
 #include "frontend/cue/eval/groups.h"
+#include "frontend/write_only_names.h"
 
 namespace pravo::cue {
 
@@ -119,6 +120,15 @@ bool could_have_field(Context& cx, Vertex& vertex, Label label) {
   return Closedness(cx, vertex).allows(probe);
 }
 
+std::string suggest_attribute(Context& cx, const Vertex* used) {
+  if (used == nullptr || !used->is_object) return {};
+  for (const Pattern& pattern : used->details().patterns)
+    for (const std::string_view name : {"value", "result", "outputs", "id"})
+      if (pattern.form == Pattern::Form::Native && definition_of(pattern).member(cx.syntax.regular(name)) != nullptr)
+        return fmt::format("`{0}` is the whole object; select an attribute, such as `{0}.{1}`", cx.path(*used), name);
+  return {};
+}
+
 std::string suggest_field(Context& cx, Vertex& vertex, Label label) {
   const std::string_view name = cx.syntax.name(label);
   if (vertex.is_object && name == "$from") return "only a managed resource or a group can be moved";
@@ -135,6 +145,11 @@ std::string suggest_field(Context& cx, Vertex& vertex, Label label) {
       for (const Label known : definition_of(pattern).labels()) names.push_back(cx.syntax.name(known));
       llvm::append_range(names, definition_of(pattern).other_names());
     }
+  // One of two schemas has it.
+  if (llvm::is_contained(names, name))
+    return "two different providers or types are unified here; pass the one that the definition asks for";
+  if (const std::string_view stored = stored_counterpart(name, names); vertex.is_object && !stored.empty())
+    return missing_write_only_help(stored);
   const std::string_view closest = closest_name(name, names);
   return closest.empty() ? std::string() : fmt::format("did you mean `{}`?", closest);
 }

@@ -52,6 +52,8 @@ class Closedness {
 
 // Whether unification could add the field.
 bool could_have_field(Context& cx, Vertex& vertex, Label label);
+// For a value that stands where no struct can. Empty unless it is a resource, an input or the like.
+std::string suggest_attribute(Context& cx, const Vertex* used);
 // "did you mean ...?", or empty.
 std::string suggest_field(Context& cx, Vertex& vertex, Label label);
 

@@ -127,7 +127,11 @@ void Evaluator::report(const Fault& fault, Diagnostics& diags) {
   for (const SourceRange range : llvm::drop_begin(ranges))
     diagnostic.note(range, fault.is_incomplete() ? "declared here" : "unified with this");
   for (const Fault* cause : fault.causes) diagnostic.note(positions_of(*cause)[0], cx_.message_of(*cause));
-  const std::string help = fault.closed != nullptr ? suggest_field(cx_, *fault.closed, fault.at->label) : fault.help;
+  std::string help = fault.closed != nullptr ? suggest_field(cx_, *fault.closed, fault.at->label) : fault.help;
+  if (fault.closed != nullptr) diagnostic.subject(cx_.label_name(fault.at->label));
+  if (fault.kind == Fault::Kind::Conflict && fault.at != nullptr && (fault.at->kinds & kStruct) == 0)
+    for (const Detail::Source& source : fault.at->details().sources)
+      if (help.empty()) help = suggest_attribute(cx_, source.vertex);
   if (!help.empty()) diagnostic.help(help);
 }
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "frontend/cue/eval/builtins.h"
+#include "frontend/cue/eval/closedness.h"
 #include "frontend/cue/eval/conditions.h"
 #include "frontend/cue/eval/constraints.h"
 #include "frontend/cue/eval/disjunction.h"
@@ -23,8 +24,11 @@ bool is_bound(const syntax::Unary& unary) {
   return unary.op != Operator::Add && unary.op != Operator::Subtract && unary.op != Operator::Not;
 }
 
-Operand invalid(Context& cx, const Vertex& at, SourceRange range, std::string message) {
-  return Operand::of(cx.fault(Fault::Kind::Invalid, at, range, std::move(message)));
+Operand invalid(Context& cx, const Vertex& at, SourceRange range, std::string message,
+                const Vertex* operand = nullptr) {
+  Fault* fault = cx.fault(Fault::Kind::Invalid, at, range, std::move(message));
+  fault->help = suggest_attribute(cx, operand);
+  return Operand::of(fault);
 }
 
 // An error outranks an incomplete value, since nothing can repair it.
@@ -99,7 +103,8 @@ Operand compute_binary(Context& cx, const Conjunct& conjunct, Vertex& at) {
   if (result == 0)
     return invalid(cx, at, node.range,
                    fmt::format("`{}` cannot be applied to `{}` and `{}`", operator_text(node.op),
-                               kinds_text(left.kinds()), kinds_text(right.kinds())));
+                               kinds_text(left.kinds()), kinds_text(right.kinds())),
+                   left.vertex != nullptr ? left.vertex : right.vertex);
   // A struct differs from null whatever its fields are.
   if (equality && (left.vertex != nullptr || right.vertex != nullptr) && (left.kinds() & right.kinds()) == 0)
     return Operand::of(Data::boolean(node.op == Operator::NotEqual));
@@ -121,7 +126,7 @@ Operand compute_interpolation(Context& cx, const Conjunct& conjunct, Vertex& at)
     const Operand& value = parts.emplace_back(evaluate(cx, conjunct.with(part), at));
     if (value.fault == nullptr && (value.kinds() & (kText | kNumber | kBool)) == 0)
       return invalid(cx, at, part->range,
-                     fmt::format("cannot interpolate a value of type `{}`", kinds_text(value.kinds())));
+                     fmt::format("cannot interpolate a value of type `{}`", kinds_text(value.kinds())), value.vertex);
     fault = worse(fault, value.fault);
   }
   if (fault != nullptr) return Operand::of(fault);

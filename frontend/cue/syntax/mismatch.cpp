@@ -90,6 +90,8 @@ void report_mismatch(const ParseInput& input, StartRule rule, const Mismatch& mi
     error.note({file, bracket->end - 1, bracket->end}, "the bracket is opened here");
   const std::string_view word = found.text(input.text);
   if (found.kind == TokenKind::Assign) error.help("write a field as `label: value`, and a comparison as `a == b`");
+  if (found.kind == TokenKind::OpenBrace && &found != first && ends_operand((&found)[-1].kind))
+    error.help("add `&` after a definition, as in `#Name & {...}`, or `:` after a label, as in `name: {...}`");
   if (word == "else" || word == "otherwise") error.help("write a second `if` with the opposite condition");
   if (&found != first && (&found)[-1].text(input.text) == "#") error.help("a comment starts with `//`");
 }

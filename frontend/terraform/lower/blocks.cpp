@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "frontend/terraform/load/json_blocks.h"
+#include "frontend/write_only_names.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/quirks.h"
@@ -147,6 +148,9 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
             report_against_schema(build, attribute.name.range, diag::UnknownArgument, name, shown(build.subject));
         if (build.subject.resource && is_one_of(kMetaBlocks, name)) {
           built.help(help_for_meta_block(name));
+        } else if (const std::string_view stored = stored_counterpart(name, names); !stored.empty()) {
+          built.subject(std::string(name)).help(missing_write_only_help(stored));
+          build.misspelt.push_back(stored);
         } else {
           build.misspelt.push_back(suggest(built, attribute.name.range, name, names));
         }

@@ -13,6 +13,11 @@ using hcl::NodeKind;
 
 namespace {
 
+// A splat does not iterate over a map.
+std::string splat_operand(const std::string& address, bool is_list) {
+  return is_list ? address : fmt::format("values({})", address);
+}
+
 // The value of an object that a lookup by name goes through: `outs` and `args` are sorted by name.
 InstId find_sorted(const std::vector<std::pair<NameId, InstId>>& list, NameId name) {
   auto it = std::lower_bound(list.begin(), list.end(), name,
@@ -204,8 +209,10 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
   if (expanded) {
     if (steps.size() == 1) return {whole(reference_range(root, steps, 1)), 1};
     if (wrong_key) {
-      report(reference_range(root, steps, 1), diag::MissingInstanceKey, fmt::format("module.{}", wanted),
-             body_.inst(call.expand).kind == OpKind::ExpandCount ? "count" : "for_each");
+      const std::string address = fmt::format("module.{}", wanted);
+      const bool is_list = body_.inst(call.expand).kind == OpKind::ExpandCount;
+      report(reference_range(root, steps, 1), diag::MissingInstanceKey, address, is_list ? "count" : "for_each",
+             splat_operand(address, is_list));
       return fail(root, steps, 1);
     }
     if (!call.target.valid()) return {{call.object, reference_range(root, steps, 1)}, 1};
@@ -296,8 +303,9 @@ BodyLowering::Resolved BodyLowering::resolve_resource(load::ResourceMode mode, N
   }
   if (steps.size() == named) return {{resource.collect, range}, named};
   if (steps[named].attribute) {
-    report(range, diag::MissingInstanceKey, resource_name(*index),
-           body_.inst(resource.expand).kind == OpKind::ExpandCount ? "count" : "for_each");
+    const bool is_list = body_.inst(resource.expand).kind == OpKind::ExpandCount;
+    report(range, diag::MissingInstanceKey, resource_name(*index), is_list ? "count" : "for_each",
+           splat_operand(resource_name(*index), is_list));
     return fail(root, steps, named);
   }
   InstId inst = resource.inst;

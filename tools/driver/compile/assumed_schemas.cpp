@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "ir/base/version.h"
+#include "ir/diagnostics/cue_eval.h"
+#include "ir/diagnostics/load.h"
 #include "ir/schema/index_names.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/lock_file.h"
@@ -131,6 +133,24 @@ std::optional<Version> locked_version(const Compilation& compilation, const std:
   for (const install::ProviderAddress& key : {*parsed, install::twin_address(*parsed)})
     if (const auto found = lock.providers.find(key); found != lock.providers.end()) return found->second.version;
   return std::nullopt;
+}
+
+void offer_own_providers(Diagnostics& diags) {
+  if (!diags.has_errors()) return;
+  Diagnostics out;
+  for (Diagnostic d : diags.all()) {
+    for (const builtin::OwnProvider& own : builtin::own_providers())
+      for (const std::string_view argument : own.extra_arguments) {
+        const bool is_unknown = d.kind == diag::UnknownArgument.kind || d.kind == diag::CueFieldNotAllowed.kind;
+        if (is_unknown && d.subject == argument)
+          d.notes.push_back(
+              {{},
+               fmt::format("pravoc's built-in `{0}` provider has this argument; PRAVO_OWN_PROVIDERS={0} selects it",
+                           own.name)});
+      }
+    out.add(std::move(d));
+  }
+  diags = std::move(out);
 }
 
 }  // namespace pravo::driver

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "ir/base/version.h"
+#include "ir/diagnostics/diagnostics.h"
 #include "ir/schema/schema.h"
 
 namespace pravo::driver {
@@ -21,6 +22,9 @@ const ProviderSchema* own_provider_schema(std::string_view address);
 // changes what is sensitive only in a major release. `exact` and `compilation` must outlive the result.
 std::unique_ptr<SchemaSource> with_builtin_schemas(SchemaSource& exact, const Compilation& compilation,
                                                    std::string directory);
+
+// Tells of PRAVO_OWN_PROVIDERS where an installed release lacks an argument that the built-in provider has.
+void offer_own_providers(Diagnostics& diags);
 
 // The release of a provider in the lock file of the root in `directory`.
 std::optional<Version> locked_version(const Compilation& compilation, const std::string& directory,

@@ -175,6 +175,7 @@ void compile_loaded(Compilation& c, const CompileOptions& options, const std::fu
       options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);
   c.program.emplace(
       c.configuration->lower({options.schemas, &c.refactorings, runs_next, false, assumed.get()}, c.diags));
+  offer_own_providers(c.diags);
   if (after_lowering) after_lowering();
   for (const Diagnostic& d : c.diags.all())
     if (d.severity == Severity::Error) c.early_errors.push_back(d);

@@ -1,0 +1,100 @@
+#!/usr/bin/env python3
+# ctest-labels: terraform services
+"""An ordinary mistake gets a hint, and following the hint corrects it."""
+import re
+import unittest
+
+from harness import PRAVOC, peers
+from project_case import ProjectCase, block
+
+HEADER = '''package e
+import (
+    "pravo.dev/pravo"
+    "pravo.dev/providers/hashicorp/local"
+    "pravo.dev/providers/hashicorp/tls"
+)
+$local: local.#Provider
+$tls: tls.#Provider
+home: pravo.#Env & {name: "HOME"}
+'''
+FILE = 'f: $local.#Resource.local_file & {filename: "a", content: %s}\n'
+
+
+class Hints(ProjectCase):
+    providers = ("aws", "tls", "local")
+
+    def test_all_instances_of_a_block(self):
+        self.write("m/main.tf", 'output "id" { value = 1 }')
+        for repetition in ("count = 2", 'for_each = toset(["x", "y"])'):
+            blocks = block('resource "terraform_data" "a"', repetition) + block(
+                'module "m"', 'source = "./m"', repetition)
+            for address in ("terraform_data.a", "module.m"):
+                self.write(blocks + block('output "o"', f"value = {address}.id"))
+                splat = re.search(r"`(\S+\[\*\])`", self.says("check", code=1))[1]
+                self.write(blocks + block('output "o"', f"value = {splat}.id"))
+                self.apply()
+                self.assertEqual(len(self.outputs()["o"]), 2)
+
+    def test_slips_in_a_specification(self):
+        site = '#Site: {p: local.#Provider, f: p.#Resource.local_file & {filename: "a", content: "b"}}\n'
+        for wrong, hint, right in [
+            (site + "s: #Site & {p: $tls}", "two different providers", site + "s: #Site & {p: $local}"),
+            (FILE.replace("& ", "") % '"b"', "add `&`", FILE % '"b"'),
+            *[(FILE % use, "`home.value`", FILE % use.replace("home", "home.value"))
+              for use in ("home", r'"\(home)"', '"a" + home')],
+        ]:
+            with self.subTest(wrong):
+                self.write("main.cue", HEADER + wrong)
+                self.says("plan", hint, code=1)
+                self.write("main.cue", HEADER + right)
+                self.says("plan", "1 to add")
+
+    def test_a_sensitive_output_of_another_root(self):
+        self.write({"net/main.cue": HEADER + 'key: pravo.#Output & {value: "abc", sensitive: true}',
+                    "main.cue": HEADER + 'n: pravo.#RemoteOutputs & {state: path: "net/pravo.state"}\n' +
+                    FILE % "n.outputs.key"})
+        self.apply(cwd="net")
+        self.says("plan", "main.cue:11:", "leaves out sensitive outputs", code=1)
+
+    def test_a_release_without_the_write_only_argument(self):
+        for file, start, request in [
+            ("main.tf", block('ephemeral "tls_private_key" "k"', 'algorithm = "ED25519"'),
+             block('resource "tls_cert_request" "r"', "private_key_pem_wo_version = 1",
+                   "private_key_pem_wo = ephemeral.tls_private_key.k.private_key_pem")),
+            ("main.cue", HEADER + 'k: $tls.#Ephemeral.tls_private_key & {algorithm: "ED25519"}\n',
+             "r: $tls.#Resource.tls_cert_request & {private_key_pem_wo: k.private_key_pem\n"
+             "private_key_pem_wo_version: 1}"),
+        ]:
+            self.fresh_directory()
+            self.write(file, start)
+            self.pravoc("init")
+            self.write(file, start + request)
+            for command in ("check", "plan"):
+                said = self.says(command, "not write-only", "PRAVO_OWN_PROVIDERS=tls", code=1)
+                self.assertNotIn("did you mean", said)
+            self.says("plan", "1 to add", PRAVO_OWN_PROVIDERS="tls")
+
+    def test_a_generated_value_that_fails_validation(self):
+        self.write('data "aws_iam_policy_document" "d" {}\n' +
+                   block('resource "aws_iam_role" "r"', "assume_role_policy = data.aws_iam_policy_document.d.json") +
+                   block('resource "aws_config_configuration_recorder" "c"', "role_arn = aws_iam_role.r.arn"))
+        self.pravoc("init")
+        mocks = [block('mock_data "aws_iam_policy_document"', 'defaults = { json = "{}" }'),
+                 block('mock_resource "aws_iam_role"', 'defaults = { arn = "arn:aws:iam::123456789012:role/r" }')]
+        for count, (text, code) in enumerate([("`defaults`", 1), ("`defaults`", 1), ("1 passed", 0)]):
+            self.write("a.tftest.hcl", block('mock_provider "aws"', *mocks[:count]) + 'run "r" {}')
+            self.says("test", text, code=code)
+
+    def test_terragrunt_without_a_link(self):
+        self.write({"main.tf": 'output "o" { value = 1 }', "terragrunt.hcl": ""})
+        self.assertTrue(self.out("-version").startswith("pravoc "))
+        shell = self.home / "terragrunt"
+        shell.symlink_to("/bin/sh")
+        self.assertTrue(self.out("-c", '"$0" -version; true', PRAVOC, program=shell).startswith("Terraform v1."))
+        if terragrunt := peers.optional("terragrunt"):
+            self.apply(program=terragrunt, TG_TF_PATH=PRAVOC)
+            self.assertEqual(self.out("output", "-raw", "o", program=terragrunt, TG_TF_PATH=PRAVOC), "1")
+
+
+if __name__ == "__main__":
+    unittest.main()
