@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: OWNER/pravo@v0.4.0
+      - uses: OWNER/pravo@v0.5.0
       # Log in to your cloud here, with a role for this environment and group that can only read.
       - id: plan
         run: |
@@ -62,7 +62,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: OWNER/pravo@v0.4.0
+      - uses: OWNER/pravo@v0.5.0
       - uses: actions/download-artifact@v4
         with:
           name: ${{ needs.plan.outputs.artifact }}

@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: OWNER/pravo@v0.4.0
+      - uses: OWNER/pravo@v0.5.0
       - id: list
         run: |
           later=$(git tag --no-merged HEAD --list applied 'applying/*')
