@@ -131,6 +131,11 @@ class Equal(CompareCase):
         self.project.says(f"compare -with={TERRAFORM} -timings a", "-timings has no effect", "a: equal")
         self.project.says("compare -generate-moves-out=m.tf a", "does not accept -generate-moves-out", code=1)
 
+    def test_helper_modules_of_tests_are_no_roots(self):
+        self.project.write({"a/main.tf": data("a"), "a/tests/setup/main.tf": data("s"),
+                            "a/tests/a.tftest.hcl": 'run "r" {\n  module { source = "./tests/setup" }\n}\n'})
+        self.assertNotIn("setup", self.project.says(f"compare -with={TERRAFORM} ./...", "a: equal"))
+
     def test_several_roots(self):
         self.project.write({"a/main.tf": data("a"), "b/main.tf": 'module "m" { source = "../modules/m" }\n',
                             "modules/m/main.tf": data("m"), "modules/unused/main.tf": 'variable "v" {}\n'})

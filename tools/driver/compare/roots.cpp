@@ -35,6 +35,7 @@ ComparedRoots select_roots(const std::vector<std::string>& arguments) {
     }
     driver::CompileOptions options;
     options.directory = directory;
+    options.tests = true;  // their helper modules are no roots
     options.sources = driver::CompileOptions::Sources::Optional;
     const auto compilation = driver::load_sources(options);
     if (!compilation->configuration->readable() || !compilation->is_terraform()) continue;
