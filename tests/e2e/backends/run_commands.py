@@ -165,7 +165,8 @@ class Others(WorkingDirectory):
             self.assertIn("terraform_data.b", self.ok("state list"))
         for data in (HTTP.stored(self.name), *(file.read_bytes() for file in self.path.glob("*.backup"))):
             self.assertIn("encrypted_data", json.loads(data))
-        self.refused("decryption-failed", "plan -out=terraform.tfstate", TF_ENCRYPTION=encryption("x" * 20))
+        self.refused("output-path-refused", "plan -out=terraform.tfstate", TF_ENCRYPTION=encryption("x" * 20))
+        self.refused("decryption-failed", "plan", TF_ENCRYPTION=encryption("x" * 20))
         self.refused("decryption-failed", "plan -out=p", TF_ENCRYPTION="")
         self.refused("plan-incomplete", "apply p", TF_ENCRYPTION="")
         self.assertIn("encrypted_data", (self.path / "terraform.tfstate").read_text())

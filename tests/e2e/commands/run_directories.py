@@ -51,6 +51,21 @@ class Directories(ProjectCase):
         self.says("plan -destroy app", "1 to destroy")
         self.says("apply -auto-approve net", "cd net && pravoc apply", code=1)
 
+    def test_an_output_does_not_replace_a_file_of_another_root(self):
+        self.apply("./...")
+        for name in ("net/terraform.tfstate", "net/main.tf"):
+            before = self.read(name)
+            self.says(f"plan -out={name} app", "[output-path-refused]", "relative to `app`", code=1)
+            self.says(f"test -junit-xml={name} app", "would overwrite", code=1)
+            self.assertEqual(self.read(name), before)
+        for _ in range(2):
+            self.says("plan -out=plan.tfstate app")
+
+    def test_tests_that_run_nothing_do_not_pass(self):
+        self.says("test .", "`DIR/...`", code=1)
+        self.says("test -filter=net/a.tftest.hcl ./...", "starts in the module", code=1)
+        self.says("test -filter=a.tftest.hcl ./...", "1 passed")
+
     def test_policies_of_the_starting_directory_are_not_skipped_silently(self):
         self.write("policy/p.cue", "@pravo(policy)\nerrored: true\n")
         self.says("plan ./...", "[policy-skipped]", "-policy=policy")

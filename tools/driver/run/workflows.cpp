@@ -26,6 +26,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/run/generate_config.h"
+#include "tools/driver/run/input_names.h"
 #include "tools/driver/run/plan_review.h"
 #include "tools/driver/run/rounds.h"
 #include "tools/driver/run/unattended_refresh.h"
@@ -60,10 +61,8 @@ void record_findings(const Run& run, runtime::Plan& plan) {
 void save_failure(runtime::Plan failure, const RunRequest& request, const RunHost& host) {
   const std::string path = host.environment.resolve(request.out);
   // Without a run, nothing has checked that this path is free for a plan.
-  constexpr auto kTaken =
-      std::to_array<std::string_view>({".cue", ".hcl", ".json", ".tf", ".tfstate", ".tfvars", ".tofu", ".state"});
-  const auto is_taken = [&](const std::filesystem::path& part) {
-    return llvm::is_contained(kTaken, part.extension().string());
+  const auto is_taken = [](const std::filesystem::path& part) {
+    return has_input_extension(part) || part.extension() == ".json";
   };
   if (std::error_code ignored; failure.review.findings.empty() || std::filesystem::exists(path, ignored) ||
                                request.out == request.state_path ||
@@ -197,9 +196,16 @@ bool check_plan_path(Run& run, const std::string& out) {
   const std::string path = run.host().environment.resolve(out);
   const bool is_source = is_source_file(path, run.compilation());
   // The state of a specification is a directory, and none of its files may be replaced.
-  if (!is_source && !runtime::lies_in(path, run.state().read_path())) return true;
+  const bool is_state = runtime::lies_in(path, run.state().read_path());
+  // An earlier plan of pravoc has been removed.
+  runtime::FileError ignored;
+  const bool is_other =
+      is_existing_input(path) && !runtime::is_plan_of_terraform(runtime::read_file(path, ignored).value_or(""));
+  if (!is_source && !is_state && !is_other) return true;
   run.diags.emit({}, diag::OutputPathRefused, printable(out),
-                 fmt::format("is {} file; specify a different file for -out", is_source ? "a source" : "the state"));
+                 fmt::format("is {} file; specify a different file for -out", is_source  ? "a source"
+                                                                              : is_state ? "the state"
+                                                                                         : "a configuration or state"));
   return false;
 }
 

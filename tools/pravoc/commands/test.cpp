@@ -7,7 +7,9 @@
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/run/input_names.h"
 #include "tools/driver/run/provider_log.h"
 #include "tools/driver/tftest/find_modules.h"
 #include "tools/pravoc/formats/junit_of_tests.h"
@@ -33,12 +35,19 @@ struct TestOptions : driver::TestSettings {
   std::string environment;
 };
 
+// What the modules of one command have produced so far.
+struct TestTotals {
+  std::string junit_suites;
+  size_t files = 0;
+};
+
 // Empty if the options can be used.
 std::string fault_of_test_options(const TestOptions& options) {
   if (!options.cloud_run.empty())
     return "`-cloud-run` needs HCP Terraform, which pravoc does not use; omit it to test locally";
   if (!options.environment.empty())
     return "a test has its own state, so it takes no `-environment`; pass values with `-var-file`";
+  if (driver::is_existing_input(options.junit)) return "`-junit-xml` would overwrite a configuration or state file";
   const std::string directory = load::join_path(".", options.test_directory);
   if (directory.starts_with('/') || directory == ".." || directory.starts_with("../"))
     return "`-test-directory` must be a relative path inside the configuration directory";
@@ -71,8 +80,8 @@ bool clean_up_tests(driver::TestSuite& suite, TestUi& ui) {
   return true;
 }
 
-bool test_module(const TestOptions& options, const std::string& directory, const driver::Host& host,
-                 std::string& junit_suites, Session& session) {
+bool test_module(const TestOptions& options, const std::string& directory, const driver::Host& host, TestTotals& totals,
+                 Session& session) {
   Diagnostics of_options;
   std::unique_ptr<provider::RunLog> log;
   if (const std::string fault = fault_of_test_options(options); !fault.empty())
@@ -86,7 +95,7 @@ bool test_module(const TestOptions& options, const std::string& directory, const
       (options.json ? make_json_test_ui : make_text_test_ui)(session, compilation, options.verbose);
   if (session.json_into)
     ui = make_tee_ui(std::move(ui), make_json_test_ui(*session.json_into, compilation, options.verbose));
-  if (!options.directories.empty()) ui->entered(directory);
+  if (!options.directories.empty() && !of_options.has_errors()) ui->entered(directory);
   if (!of_options.all().empty()) ui->report(of_options);
   if (of_options.has_errors()) return false;
   const bool prepared = compile_privately(compilation, [&] { return suite.prepare(); });
@@ -95,13 +104,14 @@ bool test_module(const TestOptions& options, const std::string& directory, const
   // The report of the other modules must not look like a success.
   if (!prepared && !options.directories.empty())
     write_junit_report(options, directory, {{".", driver::TestStatus::Error, {}, compilation.diags, {}}}, compilation,
-                       junit_suites, *ui);
+                       totals.junit_suites, *ui);
   if (!prepared) return false;
   if (options.cleanup) return clean_up_tests(suite, *ui);
+  totals.files += suite.files().size();
   ui->found(suite.files());
   const driver::TestStatus status = suite.run(*ui);
   ui->concluded(suite.files(), status);
-  const bool reported = write_junit_report(options, directory, suite.files(), compilation, junit_suites, *ui);
+  const bool reported = write_junit_report(options, directory, suite.files(), compilation, totals.junit_suites, *ui);
   return reported && status == driver::TestStatus::Pass;
 }
 
@@ -115,7 +125,7 @@ void test_modules(const TestOptions& options, Session& session) {
   // A copy, because each module erases its ephemeral inputs from the environment of the process.
   const Environment original = driver::in_root(Environment(), ".", "");
   driver::Host host = process_host(session);
-  std::string junit_suites;
+  TestTotals totals;
   std::vector<std::string> failed;
   for (const std::string& directory : found.directories) {
     if (interrupt_count() > 0) {
@@ -124,20 +134,25 @@ void test_modules(const TestOptions& options, Session& session) {
       break;
     }
     host.environment = driver::in_root(original, directory, "");
-    if (!test_module(options, directory, host, junit_suites, session)) failed.push_back(printable(directory));
+    if (!test_module(options, directory, host, totals, session)) failed.push_back(printable(directory));
     if (!options.json) session.out().write("\n");
   }
   if (!failed.empty())
-    report_error(session, diag::RootsFailed.kind,
-                 fmt::format("`test` failed in `{}`; paths and commands above are relative to the module",
-                             fmt::join(failed, "`, `")));
+    report_error(
+        session, diag::RootsFailed.kind,
+        fmt::format("`test` failed in `{}`; add the directory to the commands above, as in `pravoc test -cleanup {}`",
+                    fmt::join(failed, "`, `"), runtime::shell_word(failed.front())));
+  else if (totals.files == 0 && !options.cleanup && interrupt_count() == 0)
+    report_error(session, diag::NothingToRun.kind,
+                 options.filters.empty() ? "no test file was found; `DIR/...` also searches below DIR"
+                                         : "-filter matches no test file; its path starts in the module");
 }
 
 void run_tests(const TestOptions& options, Session& session) {
   const InterruptWatch interrupts;
-  if (!options.directories.empty()) return test_modules(options, session);
-  if (std::string suites; !test_module(options, ".", process_host(session), suites, session))
-    session.exit_code = kError;
+  // Invalid options are reported once, before anything runs.
+  if (!options.directories.empty() && fault_of_test_options(options).empty()) return test_modules(options, session);
+  if (TestTotals totals; !test_module(options, ".", process_host(session), totals, session)) session.exit_code = kError;
 }
 
 }  // namespace

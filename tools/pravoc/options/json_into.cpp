@@ -15,6 +15,7 @@
 
 #include "runtime/plan/plan_file.h"
 #include "runtime/support/file_io.h"
+#include "tools/driver/run/input_names.h"
 #include "tools/pravoc/options/help_groups.h"
 
 namespace pravo::cli {
@@ -31,10 +32,7 @@ std::filesystem::path resolved(const std::filesystem::path& path) {
 }
 
 bool has_name_of_input(const std::filesystem::path& path) {
-  constexpr auto kExtensions =
-      std::to_array<std::string_view>({".cue", ".hcl", ".tf", ".tfstate", ".tfvars", ".tofu", ".state"});
-  return std::ranges::count(kExtensions, path.extension().native()) > 0 ||
-         std::ranges::count(kExtensions, path.stem().extension().native()) > 0;
+  return driver::has_input_extension(path) || driver::has_input_extension(path.stem());
 }
 
 // An input may have any name. The JSON of `output` may have any form.
