@@ -26,6 +26,10 @@ class TunnelReader {
     if (is_known(config_, "username") && target.user.empty()) refuse("username", "it must not be empty");
     target.host_key = text(config_, "host_key");
     if (flag(config_, "accept_new_host_key")) target.trust = ssh::HostTrust::KnownOrNew;
+    // A failed `ssh-keyscan` leaves an empty file, and the configuration would still look as if it had a fixed key.
+    if (target.trust == ssh::HostTrust::KnownOrNew && target.host_key.empty() &&
+        config_.find("host_key")->kind() == ValueKind::String)
+      refuse("host_key", "it is empty, so any key would be accepted; if you mean that, use null");
     target.credentials = credentials();
     target.max_silence = duration("keepalive_timeout", std::chrono::seconds(1)).value_or(target.max_silence);
     out.timeout = duration("timeout", {});
