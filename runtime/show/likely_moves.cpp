@@ -173,9 +173,17 @@ LikelyMoves likely_moves(const Plan& plan) {
 }
 
 std::string move_caveat(const Plan& plan, const LikelyMove& move) {
-  if (move.is_proved) return {};
-  return std::string(traits_of(plan.addresses()).values == ValueSyntax::Terraform ? "#" : "//") +
-         " Not proved: leave this out for another object or a rotation.\n";
+  const bool is_terraform = traits_of(plan.addresses()).values == ValueSyntax::Terraform;
+  std::string out;
+  if (!move.is_proved)
+    out = std::string(is_terraform ? "#" : "//") + " Not proved: leave this out for another object or a rotation.\n";
+  // The plan knows only the instances in its own state.
+  if (const size_t key_end = move.from.find("].");
+      is_terraform && key_end != std::string::npos && move.to.starts_with(move.from.substr(0, key_end + 2)))
+    out +=
+        "# This covers only one instance of the module, and other environments may have other keys.\n"
+        "# To cover them all, put the block into the module, with addresses that start there.\n";
+  return out;
 }
 
 std::string move_text(const Plan& plan, const LikelyMove& move) {

@@ -22,7 +22,7 @@ struct LikelyMoves {
 
 // An object that nothing identifies moves only with its module or resource.
 LikelyMoves likely_moves(const Plan& plan);
-// A comment line for a move that is not proved; else empty.
+// Comment lines for a move that is not proved, or that may not fit other environments; else empty.
 std::string move_caveat(const Plan& plan, const LikelyMove& move);
 // The `moved` block, or the `$from` field, without a final line break.
 std::string move_text(const Plan& plan, const LikelyMove& move);

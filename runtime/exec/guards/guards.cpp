@@ -42,7 +42,12 @@ Diagnostics run_guards(const FinishedPlan& with) {
     Diagnostics found;
     guard.run(with, found);
     if (guard.is_strict && with.options.is_strict) found.set_severity(Severity::Error);
-    out.append(std::move(found));
+    for (const Diagnostic& d : found.all()) {
+      auto added = out.add(d);
+      // Its help offers `-allow-destroy`, which reads as if the apply needed that.
+      if (guard.is_strict && d.severity == Severity::Warning)
+        added.note({}, "this warning does not stop an apply; `-strict` does");
+    }
   }
   return out;
 }
