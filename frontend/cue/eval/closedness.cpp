@@ -151,7 +151,10 @@ std::string suggest_field(Context& cx, Vertex& vertex, Label label) {
   if (const std::string_view stored = stored_counterpart(name, names); vertex.is_object && !stored.empty())
     return missing_write_only_help(stored);
   const std::string_view closest = closest_name(name, names);
-  return closest.empty() ? std::string() : fmt::format("did you mean `{}`?", closest);
+  if (!closest.empty()) return fmt::format("did you mean `{}`?", closest);
+  if (label.is_definition() && llvm::is_contained(names, "#Provider"))
+    return "types belong to a provider, not to its package: declare `$p: PACKAGE.#Provider`, and select from `$p`";
+  return vertex.is_object && llvm::is_contained(names, "$depends_on") ? "`pravoc schema TYPE` lists the fields" : "";
 }
 
 }  // namespace pravo::cue

@@ -40,6 +40,8 @@ class Hints(ProjectCase):
         for wrong, hint, right in [
             (site + "s: #Site & {p: $tls}", "two different providers", site + "s: #Site & {p: $local}"),
             (FILE.replace("& ", "") % '"b"', "add `&`", FILE % '"b"'),
+            (FILE.replace("$", "") % '"b"', "not to its package", FILE % '"b"'),
+            (FILE % '"b", owner: "x"', "`pravoc schema TYPE`", FILE % '"b"'),
             *[(FILE % use, "`home.value`", FILE % use.replace("home", "home.value"))
               for use in ("home", r'"\(home)"', '"a" + home')],
         ]:
@@ -84,6 +86,33 @@ class Hints(ProjectCase):
         for count, (text, code) in enumerate([("`defaults`", 1), ("`defaults`", 1), ("1 passed", 0)]):
             self.write("a.tftest.hcl", block('mock_provider "aws"', *mocks[:count]) + 'run "r" {}')
             self.says("test", text, code=code)
+
+    def test_a_rename_inside_one_instance_of_a_module(self):
+        resource = block('resource "random_pet" "old"', 'prefix = "db"', "lifecycle { prevent_destroy = true }") + \
+            block('resource "local_file" "old"', 'filename = terraform.workspace', 'content = "x"')
+        self.write({"m/main.tf": resource,
+                    "main.tf": block('module "m"', 'source = "./m"', "for_each = toset([terraform.workspace])")})
+        for workspace in ("dev", "prod"):
+            self.pravoc("workspace", "new", workspace)
+            self.apply()
+        self.write("m/main.tf", resource.replace('"old"', '"new"'))
+        self.says("plan", "put the block into the module", "does not stop an apply")
+        self.assertNotIn("does not stop", self.says("plan -strict", code=1))
+        self.write("m/moves.tf", "".join(block("moved", f"from = {kind}.old", f"to = {kind}.new")
+                                         for kind in ("random_pet", "local_file")))
+        for workspace in ("dev", "prod"):
+            self.says("plan -strict", "0 to destroy", TF_WORKSPACE=workspace)
+
+    def test_an_empty_host_key_does_not_accept_any_key(self):
+        for key, text, code in (('""', "it is empty", 1), ("null", "Success", 0)):
+            self.write(block('ephemeral "terraform_ssh_tunnels" "t"', 'server = "127.0.0.1:1"', 'username = "u"',
+                             "auth_methods = [{ agent = true }]", f"host_key = {key}", "accept_new_host_key = true",
+                             'tcp_local_to_remote "a" { remote = "127.0.0.1:1" }'))
+            self.says("validate", text, code=code)
+
+    def test_a_stored_secret_before_init(self):
+        self.write(block('variable "p"', "sensitive = true") + block('resource "acme_user" "u"', "password = var.p"))
+        self.says("check", "may also find write-only arguments")
 
     def test_terragrunt_without_a_link(self):
         self.write({"main.tf": 'output "o" { value = 1 }', "terragrunt.hcl": ""})

@@ -179,8 +179,12 @@ std::string check_summary(const driver::CheckResult& result, double milliseconds
   if (std::ranges::any_of(result.findings, is_from_index))
     return out +
            fmt::format("Resource arguments were not fully checked for {}. Run `pravoc init`.\n", printable(names));
-  return out + fmt::format("Resource arguments were not checked for {}: no schema is available. Run `pravoc init`.\n",
-                           printable(names));
+  return out +
+         fmt::format("Resource arguments were not checked for {}: no schema is available. Run `pravoc init`.\n{}",
+                     printable(names),
+                     std::ranges::count(result.findings, diag::SecretStaysInState.kind, &driver::Finding::kind) > 0
+                         ? "With the schemas, `check` may also find write-only arguments for the stored secrets.\n"
+                         : "");
 }
 
 }  // namespace
