@@ -6,7 +6,7 @@ import unittest
 from plans import data
 from project_case import ProjectCase, block
 
-SECRET = "marmot glacier"
+SECRET = "mormat glacier"
 PASSWORD = 'variable "db_password" {}\n'
 SPECIFICATION = 'package app\nimport "pravo.dev/providers/terraform.io/builtin/terraform"\n$tf: terraform.#Provider\n'
 
@@ -19,7 +19,7 @@ class Reviewed(ProjectCase):
     def comment(self, *arguments, **options):
         self.pravoc("plan", "-out=saved", *arguments, **options)
         text = self.out("show", "-markdown", "saved")
-        self.assertNotIn("marmot", text + self.out("show", "-html", "saved"))
+        self.assertNotIn("mormat", text + self.out("show", "-html", "saved"))
         return text
 
 
@@ -57,18 +57,18 @@ class Records(Reviewed):
                    block('resource "local_file" "f"', 'filename = "f"', 'content = "as ${var.db_password}"') +
                    block('data "local_file" "f"', "filename = local_file.f.filename"))
         self.apply()
-        for option in ("-destroy", "-replace=terraform_data.a", "-var=db_password=marmot-rotated"):
+        for option in ("-destroy", "-replace=terraform_data.a", "-var=db_password=mormat-rotated"):
             self.assertIn("terraform_data.a", self.comment(option))
 
     def test_short_secrets_in_computed_attributes_and_keys(self):
         self.write(PASSWORD + data("a", "input = { (var.db_password) = 1 }") +
-                   block('resource "random_pet" "p"', 'prefix = sensitive("marmot")'))
-        self.apply(TF_VAR_db_password="marmot")
+                   block('resource "random_pet" "p"', 'prefix = sensitive("mormat")'))
+        self.apply(TF_VAR_db_password="mormat")
         self.write("")
         self.assertIn("2 to destroy", self.comment())
 
     def test_a_secret_that_is_named_after_its_apply(self):
-        self.write('variable "x" { default = "marmot" }\n' + data("a", 'input = "as ${var.x}"'))
+        self.write('variable "x" { default = "mormat" }\n' + data("a", 'input = "as ${var.x}"'))
         self.apply()
         self.write("pravoc.hcl", 'secret_names = ["x"]\n')
         self.comment("-destroy")
@@ -122,7 +122,7 @@ class WithoutRecord(Reviewed):
         text = PASSWORD + data("a", 'input = { a = var.db_password, b = "%s" }')
         self.apply_as_terraform(text % "former")
         self.write(text % "latter")
-        self.assertIn('"former" -> "latter"', self.comment(TF_VAR_db_password="marmot rotated"))
+        self.assertIn('"former" -> "latter"', self.comment(TF_VAR_db_password="mormat rotated"))
 
     def test_a_key_and_an_output_that_are_renamed_with_a_rotation(self):
         text = PASSWORD + data("a", 'input = { NAME = "as ${var.db_password}" }') + block(
@@ -132,7 +132,7 @@ class WithoutRecord(Reviewed):
         self.assertIn("to (withheld", self.comment(TF_VAR_db_password="rotated since"))
 
     def test_a_password_that_is_deleted_with_its_variable(self):
-        self.environment["TF_VAR_db_password"] = "marmot&7"
+        self.environment["TF_VAR_db_password"] = "mormat&7"
         self.apply_as_terraform(PASSWORD + data("a", 'input = [var.db_password, "former2"]'))
         self.write(data("a", 'input = ["latter"]'))
         self.assertIn("former2", self.comment())
@@ -164,17 +164,17 @@ class WithoutRecord(Reviewed):
 class Sources(Reviewed):
     def test_a_preview_hides_each_kind_of_guess_in_both_languages(self):
         self.write({
-            "tf/secrets.auto.tfvars": 'a = "marmot-file"\n', "tf/terraform.tfvars": 'b = "marmot-use"\n',
+            "tf/secrets.auto.tfvars": 'a = "mormat-file"\n', "tf/terraform.tfvars": 'b = "mormat-use"\n',
             "tf/main.tf": PASSWORD + 'variable "a" {}\nvariable "b" {}\n' + data(
                 "a", 'input = ["file ${var.a}", "use ${var.b}", "name ${var.db_password}", { password = var.b }]'),
-            "cue/secrets.yaml": "a: marmot-file\n", "cue/main.cue": "@extern(embed)\n" + SPECIFICATION + (
-                '_f: _ @embed(file=secrets.yaml)\n_b: "marmot-use"\n_db_password: "marmot-name"\n'
+            "cue/secrets.yaml": "a: mormat-file\n", "cue/main.cue": "@extern(embed)\n" + SPECIFICATION + (
+                '_f: _ @embed(file=secrets.yaml)\n_b: "mormat-use"\n_db_password: "mormat-name"\n'
                 "a: $tf.#Resource.terraform_data & "
                 '{input: ["file \\(_f.a)", "use \\(_b)", "name \\(_db_password)", {password: _b}]}\n')})
         comment = self.out("plan", "-markdown", "-out=saved", "./...")
         for word in ("file", "use", "name"):
             self.assertEqual(comment.count(f'"{word} (withheld'), 2, comment)
-        self.assertNotIn("marmot", comment + self.read("saved") + self.says("plan -json ./..."))
+        self.assertNotIn("mormat", comment + self.read("saved") + self.says("plan -json ./..."))
 
     def test_a_variable_that_is_used_as_a_secret(self):
         self.write({"terraform.tfvars": f'mail = "{SECRET}"\n', "m/main.tf": 'variable "v" { sensitive = true }\n'})
@@ -194,7 +194,7 @@ class Sources(Reviewed):
         self.assertRegex(self.comment(), "(?s)first-page.*release-candidate.*platinum")
 
     def test_only_the_guesses_that_reach_a_change_are_named(self):
-        self.write(PASSWORD + 'variable "api_token" { default = "marmot" }\n' + data("a", "input = var.api_token"))
+        self.write(PASSWORD + 'variable "api_token" { default = "mormat" }\n' + data("a", "input = var.api_token"))
         self.apply()
         self.write("b.tf", data("b", "input = var.db_password"))
         self.assertIn("Taken for secrets: `db_password`.", self.comment())
@@ -226,14 +226,14 @@ class Sources(Reviewed):
         self.assertIn("at first-page", self.comment())
 
     def test_a_tag_and_a_list_of_keys(self):
-        self.write("main.cue", SPECIFICATION + '_x: string @tag(api_token)\n_api_keys: ["marmot-key"]\n'
+        self.write("main.cue", SPECIFICATION + '_x: string @tag(api_token)\n_api_keys: ["mormat-key"]\n'
                    'a: $tf.#Resource.terraform_data & {input: ["as \\(_x)", _api_keys[0]]}\n')
-        self.assertIn("`api_token`", self.comment("-t", "api_token=marmot-tag"))
+        self.assertIn("`api_token`", self.comment("-t", "api_token=mormat-tag"))
 
     def test_the_id_of_an_import(self):
         self.write(PASSWORD + data("a") + block("import", "to = terraform_data.a", 'id = "app/${var.db_password}"'))
         self.assertIn("terraform_data.a", self.comment())
-        self.assertNotIn("marmot", self.out("show", "-summary", "saved"))
+        self.assertNotIn("mormat", self.out("show", "-summary", "saved"))
 
     def test_a_secret_that_a_root_passes_on(self):
         def reader(name):

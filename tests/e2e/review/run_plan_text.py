@@ -5,7 +5,7 @@ import unittest
 from plans import data
 from project_case import ProjectCase, block
 
-SECRET = "marmot-glacier"
+SECRET = "mormat-glacier"
 
 
 def reader(root):
@@ -22,7 +22,7 @@ class PlanText(ProjectCase):
         self.apply(cwd="up")
 
     def hides(self, command, *parts, **options):
-        self.assertNotIn("marmot", self.says(command, *parts, **options).lower())
+        self.assertNotIn("mormat", self.says(command, *parts, **options).lower())
 
     def test_it_is_shown_on_request_and_to_programs(self):
         self.write(reader("up") + data("a", 'input = "${local.up.x} at ${local.up.host}"') +
@@ -72,7 +72,7 @@ class PlanText(ProjectCase):
         self.write(reader("up") + 'locals { password = "guessed" }\n' +
                    data("a", "input = [local.password, local.up.x]"))
         self.apply()
-        self.assertNotRegex(self.instances("a")[0]["pravo_hidden"], "guessed|marmot")
+        self.assertNotRegex(self.instances("a")[0]["pravo_hidden"], "guessed|mormat")
 
     def test_errors_and_imports(self):
         for text in (data("a", "input = tonumber(upper(local.up.x))"), data("a", "input = file(local.up.x)"), block(
