@@ -4,6 +4,7 @@
 import re
 import unittest
 
+from advice import follow
 from harness import PRAVOC, peers
 from project_case import ProjectCase, block
 
@@ -113,6 +114,13 @@ class Hints(ProjectCase):
     def test_a_stored_secret_before_init(self):
         self.write(block('variable "p"', "sensitive = true") + block('resource "acme_user" "u"', "password = var.p"))
         self.says("check", "may also find write-only arguments")
+
+    def test_the_fix_of_a_secret_from_the_top_of_a_repository(self):
+        variable = block('variable "p"', "type = string", "sensitive = true")
+        self.write({"app/main.tf": variable + block('module "db"', 'source = "../db"', "p = var.p"),
+                    "db/main.tf": variable + block('resource "aws_db_instance" "d"', 'instance_class = "x"',
+                                                   "password = var.p")})
+        self.assertIn("password_wo", follow(self.project, self.says("check app"), "preview it with {}").stdout)
 
     def test_terragrunt_without_a_link(self):
         self.write({"main.tf": 'output "o" { value = 1 }', "terragrunt.hcl": ""})

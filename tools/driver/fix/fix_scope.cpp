@@ -50,7 +50,9 @@ std::string FixScope::obstacle(const std::string& file) const {
   if (std::error_code ignored; !std::filesystem::exists(file, ignored)) return "it would change a generated file";
   const bool inside = std::any_of(directories_.begin(), directories_.end(),
                                   [&](const std::string& directory) { return is_at_or_below(file, directory); });
-  return inside ? "" : "it would change a file outside of the directories that were named";
+  return inside
+             ? ""
+             : "it would change a file outside of the directories that were named; name its directory too, or `./...`";
 }
 
 bool FixScope::is_linked(const std::string& file) {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
 
+#include "ir/base/path.h"
 #include "ir/base/side_by_side.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
@@ -372,6 +373,9 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
     host.listener.applying(plan);
     return apply_and_report(run, request, plan);
   });
+  if (!is_applied && !plan.review.root.empty() &&
+      clean_path(plan.review.root) != clean_path(name_of_root(host.environment)))
+    host.notice(fmt::format("the plan was made in the directory `{}`", printable(plan.review.root)));
   if (!is_applied) return ApplyOutcome::Failed;
   return plan.deferrals.empty() ? ApplyOutcome::Complete : ApplyOutcome::Incomplete;
 }

@@ -11,6 +11,7 @@
 #include <CLI/CLI.hpp>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/load.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/provider/schema_file.h"
@@ -116,6 +117,8 @@ void run_check(const CheckFlags& flags, Session& session) {
 
   driver::CheckResult result = driver::check_roots(*request);
   driver::report_unused_tags(request->root, result);
+  for (driver::Finding& finding : result.findings)
+    if (finding.kind == diag::NoConfiguration.kind) finding.help += "; `DIR/...` checks the directories below DIR";
   output.suppress(result);
 
   if (result.count(Severity::Error) > 0 || (flags.strict && result.count(Severity::Warning) > 0))

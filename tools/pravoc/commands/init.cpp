@@ -12,6 +12,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/plugins.h"
 #include "runtime/provider/plugin.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/cue_packages.h"
 #include "tools/driver/install/module_install.h"
@@ -154,7 +155,9 @@ void report_success(const driver::Compilation& compilation, bool faults, bool pr
   const auto is_empty = [](const Diagnostic& diagnostic) { return diagnostic.kind == diag::NoConfiguration.kind; };
   if (std::ranges::any_of(compilation.diags.all(), is_empty))
     return ui.step("output_init_empty_message", fmt::format("{} initialized in an empty directory!", name));
-  std::string advice = "Run `pravoc check` to check the configuration, or `pravoc plan` to preview changes.";
+  std::string advice =
+      fmt::format("Run `pravoc check{0}` to check the configuration, or `pravoc plan{0}` to preview changes.",
+                  session.entered.empty() ? "" : ' ' + runtime::shell_word(session.entered));
   if (faults) advice = "The configuration has errors; run `pravoc check` to see them.";
   if (!providers_work) advice = "A provider is installed, but does not run here; `pravoc validate` shows why.";
   if (product == Dialect::NotChosen && !json)

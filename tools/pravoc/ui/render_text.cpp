@@ -154,8 +154,9 @@ std::string render_text(const Terminal& t, const driver::Finding& d) {
                        wrap_text(printable(d.help), margin + 9, t.width()));
   // A migration has many edits, and caveats that its preview prints.
   if (d.kind == diag::SecretInState.kind && !d.fixes.empty())
-    return out + fmt::format("{} {} {}: preview it with `pravoc check -diff -fix=secret-in-state`\n", gutter, mark,
-                             t.paint(Style::Add, "fix"));
+    return out + fmt::format("{} {} {}: preview it with `pravoc check -diff -fix=secret-in-state{}`\n", gutter, mark,
+                             t.paint(Style::Add, "fix"),
+                             d.location.path.find('/') == std::string::npos ? "" : " ./...");
   for (const driver::FindingEdit& fix : d.fixes)
     out += fmt::format(
         "{} {} {}: {}\n", gutter, mark, t.paint(Style::Add, "fix"),
