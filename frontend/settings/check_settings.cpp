@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/settings/plan_settings.h"
 #include "frontend/settings/repository_settings.h"
 #include "frontend/settings/settings_file.h"
 #include "frontend/terraform/load/body.h"
@@ -138,6 +139,10 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
   if (const load::Expr list = top.value("exclude")) read_exclude_patterns(context, list, out);
   for (const load::RawBlock& raw : top.blocks) {
     if (raw.row->name == "roots") continue;
+    if (raw.row->name == "plan") {
+      for (auto& argument : uninherited_plan_arguments(of_file, raw)) out.for_root.push_back(std::move(argument));
+      continue;
+    }
     if (raw.row->name != "check") {
       out.for_root.emplace_back(raw.row->name, raw.header);
       continue;

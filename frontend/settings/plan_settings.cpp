@@ -6,11 +6,26 @@
 
 namespace pravo::settings {
 
+namespace {
+
+constexpr load::ArgumentRow kPlanArguments[] = {{"incremental"},   {"max_age"}, {"parallelism"},
+                                                {"allow_destroy"}, {"strict"},  {"ephemeral_max_age"}};
+constexpr load::BodySchema kPlanBody{"a `plan` block", kPlanArguments};
+
+}  // namespace
+
+std::vector<std::pair<std::string, SourceRange>> uninherited_plan_arguments(load::FileContext& context,
+                                                                            const load::RawBlock& block) {
+  const load::Content content = load::read_body(context, block.body, kPlanBody);
+  std::vector<std::pair<std::string, SourceRange>> out;
+  for (const load::ArgumentRow& row : kPlanArguments)
+    if (const load::Attribute* given = content.find(row.name); given != nullptr && row.name != "strict")
+      out.emplace_back(row.name, given->range);
+  return out;
+}
+
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block) {
-  static constexpr load::ArgumentRow kArguments[] = {{"incremental"},   {"max_age"}, {"parallelism"},
-                                                     {"allow_destroy"}, {"strict"},  {"ephemeral_max_age"}};
-  static constexpr load::BodySchema kBody{"a `plan` block", kArguments};
-  BlockReader reader(context, block, kBody, "`plan` settings");
+  BlockReader reader(context, block, kPlanBody, "`plan` settings");
   const std::optional<std::string> parallelism = reader.text("parallelism");
   if (parallelism && *parallelism != "auto")
     reader.refuse(reader.range("parallelism"), "`parallelism` must be \"auto\"; pass a number with `-parallelism`");
@@ -20,7 +35,7 @@ PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& b
           reader.duration("max_age").value_or(PlanSettings().max_age),
           parallelism == "auto",
           std::move(allowed),
-          reader.flag("strict", false),
+          reader.has("strict") ? std::optional(reader.flag("strict", false)) : std::nullopt,
           reader.duration("ephemeral_max_age")};
 }
 

@@ -15,9 +15,13 @@ struct PlanSettings {
   std::chrono::milliseconds max_age = std::chrono::days(7);  // of a no-op
   bool widens_reads = false;
   std::vector<std::string> allowed_destroys{};
-  bool strict = false;
+  std::optional<bool> strict{};  // the only one that the roots below a directory inherit
   std::optional<std::chrono::milliseconds> ephemeral_max_age{};
 };
+
+// The arguments of the block that only the root in the same directory uses.
+std::vector<std::pair<std::string, SourceRange>> uninherited_plan_arguments(load::FileContext& context,
+                                                                            const load::RawBlock& block);
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block);
 // Reports no error of another block.

@@ -4,11 +4,15 @@ import json
 import unittest
 from xml.etree import ElementTree
 
+from advice import follow, offered, shell
 from project_case import ProjectCase, block
 
+COMMANDS = ("check", "validate", "fmt", "test", "init", "plan", "drift")  # run_compare.py has `compare`
 ROOT = block('resource "terraform_data" "a"', "input = basename(path.cwd)")
 BROKEN = block('output "o"', "value = var.missing")
 SIZED = block('variable "size"', "type = number") + block('output "o"', 'value = ["a", "b"][var.size]')
+PROVIDER = 'package e\nimport "pravo.dev/providers/hashicorp/random"\n$random: random.#Provider\n'
+PROTECTED = "db: $random.#Resource.random_pet & {$lifecycle: prevent_destroy: true}\n"
 TAGGED = '''package e
 import "pravo.dev/pravo"
 _stage: "dev" | "prod" @tag(stage)
@@ -33,19 +37,28 @@ class Directories(ProjectCase):
     def test_a_directory_is_not_searched_and_a_pattern_is(self):
         self.apply("./...")
         self.write({"app/deep/main.tf": "resource {", "app/deep/a.tftest.hcl": named("deep")})
-        for command in ("check", "validate", "fmt", "test", "init", "plan", "drift"):
+        for command in COMMANDS:
             for arguments in (["app"], ["./app/"], [str(self.path / "app")], ["app", "net"], ["net/...", "app"]):
                 with self.subTest(command=command, arguments=arguments):
                     self.pravoc(command, *arguments)
             for argument, culprit in (("app/...", "deep"), ("./...", "deep"), ("nope", "nope"), ("nope/...", "nope")):
                 with self.subTest(command=command, argument=argument):
                     self.says(f"{command} {argument}", culprit, code=2 if command == "fmt" else 1)
+        self.write("pravoc.hcl", 'exclude = ["app/deep"]')
+        for command in COMMANDS:
+            self.says(f"{command} ./...")
+
+    def test_a_directory_may_have_the_name_of_a_command(self):
+        for name in ("test", "schema", "destroy"):
+            self.write({f"{name}/main.tf": ROOT, f"{name}/a.tftest.hcl": named(name)})
+            self.apply(cwd=name)
+            for command in COMMANDS:
+                self.assertNotIn("no configuration", self.says(f"{command} {name}"))
 
     def test_one_directory_gets_an_ordinary_plan(self):
         said = self.says("plan -out=saved -target=terraform_data.a app", '+ input = "app"')
         self.assertTrue((self.path / "saved").exists())
-        self.pravoc("-c", said.split("run: ")[1].split("\n")[0].replace("pravoc apply", '"$0" apply'), self.program,
-                    program="sh")
+        shell(self.project, offered(said, "To apply it, run: {}")[1])
         for arguments in ("app", "app/...", "-chdir=net ../app"):
             self.says(f"plan -detailed-exitcode {arguments}")
         self.says("plan -destroy app", "1 to destroy")
@@ -60,6 +73,31 @@ class Directories(ProjectCase):
             self.assertEqual(self.read(name), before)
         for _ in range(2):
             self.says("plan -out=plan.tfstate app")
+
+    def test_roots_inherit_strict_plans(self):
+        self.write({"app/db.tf": block('resource "terraform_data" "db"', "lifecycle { prevent_destroy = true }"),
+                    "pravoc.hcl": "plan { strict = true }\n", "spec/main.cue": PROVIDER + PROTECTED})
+        self.says("check -strict ./...")
+        self.apply("./...")
+        self.write({"app/db.tf": "", "spec/main.cue": PROVIDER})
+        for root in ("app", "spec"):
+            for command in (f"plan {root}", f"apply -auto-approve {root}/...", f"-chdir={root} apply -auto-approve"):
+                self.says(command, "[protected-destroy]", code=1)
+        self.says("plan -strict=false app", "1 to destroy")
+        for file, text in (("app/pravoc.hcl", "plan { strict = false }"), ("main.tf", "")):
+            self.write(file, text)
+            self.says("plan app", "1 to destroy")
+            self.remove(file)
+        self.write("pravoc.hcl", 'plan { strict = "yes" }')
+        self.says("plan net", "../pravoc.hcl:1", code=1)
+        self.write("pravoc.hcl", block("plan", "strict = true", "incremental = true"))
+        self.says("check net", "`incremental` has no effect", "1 warning")
+
+    def test_advice_names_the_directory(self):
+        self.says("check", "`DIR/...`")
+        self.says("init app", "`pravoc plan app`")
+        self.says("plan -out=saved app")
+        self.says("apply saved", "made in the directory `app`", code=1)
 
     def test_tests_that_run_nothing_do_not_pass(self):
         self.says("test .", "`DIR/...`", code=1)
@@ -117,9 +155,10 @@ class Directories(ProjectCase):
     def test_a_failed_clean_up_is_found_again(self):
         self.write("net/more.tf", block('resource "terraform_data" "b"', block(
             'provisioner "local-exec"', "when = destroy", 'command = "test -e allowed"')))
-        self.says("test ./...", "terraform_data.b", code=1)
+        said = self.says("test ./...", "terraform_data.b", code=1)
+        self.says("test -cleanup ./...", "terraform_data.b", code=1)
         self.write("net/allowed", "")
-        self.says("test -cleanup ./...", "Cleaned up 1 state")
+        self.assertIn("Cleaned up 1 state", follow(self.project, said, "as in `pravoc test -cleanup {}`").stdout)
 
     def test_an_interrupt_starts_no_further_module(self):
         self.write("app/more.tf", block('resource "terraform_data" "b"', block(

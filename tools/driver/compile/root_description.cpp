@@ -7,6 +7,7 @@
 #include <re2/re2.h>
 
 #include "frontend/settings/check_settings.h"
+#include "frontend/settings/plan_settings.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/settings/repository_settings.h"
 #include "frontend/terraform/load/backend_block.h"
@@ -17,6 +18,7 @@
 #include "ir/diagnostics/repository.h"
 #include "ir/functions/glob.h"
 #include "tools/driver/compile/backend_scan.h"
+#include "tools/driver/compile/language.h"
 #include "tools/driver/compile/remembered.h"
 #include "tools/driver/compile/roots_block.h"
 #include "tools/driver/compile/work_tree.h"
@@ -78,8 +80,16 @@ struct RootDescriber {
     const bool describes = RE2::PartialMatch(read.text, kDescribes);
     const bool may_list = top == directory && read.text.find("environment") != std::string::npos;
     const bool may_exclude = read.text.find("exclude") != std::string::npos;
-    if (!describes && !may_list && !may_exclude) return;
+    static const RE2 kSetsStrict(R"(\bstrict\s*=)", RE2::Latin1);
+    const bool may_be_strict =
+        top != directory && !out.inherited_strict && RE2::PartialMatch(read.text, kSetsStrict) && !has_sources(top);
+    if (!describes && !may_list && !may_exclude && !may_be_strict) return;
     const FileId file = add_source_once(sources, relative_path(directory, path), read.text);
+    if (may_be_strict) {
+      const size_t errors = diags.error_count();
+      out.inherited_strict = settings::read_plan_settings(sources, file, names, diags).strict;
+      if (diags.error_count() > errors) return;
+    }
     Diagnostics for_check;
     if (evaluates && (may_list || may_exclude)) {
       const settings::CheckSettings check = settings::read_check_settings(sources, file, names, for_check, for_check);

@@ -53,6 +53,7 @@ struct RootDescription {
   std::vector<RootEnvironment> optional_environments;
   std::vector<std::string> external_states;
   passes::SecretNames secret_names;
+  std::optional<bool> inherited_strict;  // of the nearest `plan` block above the root that belongs to no other root
   bool is_excluded = false;
   bool is_unchecked = false;  // in `check.exclude`
   bool has_diagnostics = false;

@@ -283,6 +283,7 @@ bool Run::compile() {
   preflight_.timeout = settings_.preflight_timeout.value_or(preflight_.timeout);
   if (!c.diags.has_errors()) plan_settings_ = load_plan_settings(c, settings_.directory);
   if (c.diags.has_errors()) return false;
+  if (!plan_settings_.strict) plan_settings_.strict = description_of(c.environment.resolve("."))->inherited_strict;
   std::optional<Encryption> encryption = load_encryption(c, c.diags);
   if (!encryption) return false;
   encryption_ = std::move(*encryption);
@@ -406,7 +407,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     return {};
   if (!parse_selection(plan_settings_.allowed_destroys, addresses(), options.allowed_destroys, diags)) return {};
   // `recover` and `why` help to resolve the findings.
-  options.is_strict = settings_.strict.value_or(plan_settings_.strict) && options.survey == nullptr &&
+  options.is_strict = settings_.strict.value_or(plan_settings_.strict.value_or(false)) && options.survey == nullptr &&
                       options.explained_output.empty() && !options.generate_config;
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
