@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "ir/program/address_syntax.h"
 #include "passes/analysis/slice.h"
 #include "tools/driver/migration/releases.h"
 
