@@ -22,6 +22,7 @@
 #include "runtime/exec/apply/contents_check.h"
 #include "runtime/exec/apply/name_handovers.h"
 #include "runtime/exec/guards/guards.h"
+#include "runtime/exec/guards/protection.h"
 #include "runtime/exec/guards/renames.h"
 #include "runtime/exec/guards/strict_preflight.h"
 #include "runtime/exec/plan/plan_walk.h"
@@ -310,6 +311,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     if (options.is_strict) fail_preflight_warnings(options, plan, found);
     for (const Diagnostic& d : found.all())
       if (d.kind == diag::ProtectedDestroy.kind) plan.review.protected_destroys.push_back(d.address);
+    plan.outdated_protections = count_outdated_protections(plan, context.order->graph);
   }
   builtin::withhold_credentials(plan);
   if (options.is<ImportPlan>()) {

@@ -115,6 +115,8 @@ struct Plan {
   ReadScope reading = ReadScope::All;
   uint64_t unread = 0;                    // objects and data sources whose record has stood in for them
   std::vector<Explanation> explanations;  // not saved
+  // Of a plan without changes: the number of objects whose record of `prevent_destroy` differs. It is not saved.
+  size_t outdated_protections = 0;
   // The keys of the unconfirmed objects that are absent, or that the plan or the state has by their records.
   std::set<std::string> settled;
   // By such a key, the address of an object that was adopted by its name, and that no user has confirmed.

@@ -46,4 +46,14 @@ void report_unused_allowances(const FinishedPlan& with, Diagnostics& diags) {
       diags.emit({}, diag::AllowDestroyUnused, allowed.to_string());
 }
 
+size_t count_outdated_protections(const Plan& plan, const passes::DependencyGraph& graph) {
+  if (plan.mode != PlanMode::Normal || plan.applyable()) return 0;
+  return static_cast<size_t>(std::ranges::count_if(plan.changes, [&](const InstanceChange& change) {
+    const InstanceObject* record = prior_object(plan, change);
+    const NodeIndex block = declared_block(graph, change.address.resource);
+    return record != nullptr && block != kNoNode && !graph.info(block).prevent_destroy_if.valid() &&
+           record->prevent_destroy != graph.info(block).prevent_destroy;
+  }));
+}
+
 }  // namespace pravo::runtime

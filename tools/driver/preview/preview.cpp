@@ -110,6 +110,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     for (const std::string& name : run->policy_names())
       run->host().notice(fmt::format("Policy {} is satisfied{}.", runtime::visible_line(name),
                                      plan.deferrals.empty() ? "" : " by what is not deferred"));
+    tell_outdated_protections(plan, run->host());
+    out_.has_outdated_protections = plan.outdated_protections > 0;
     RootQueue::Result result{
         {root_.label(), run->compilation().is_specification(), outputs_after(plan), plan.secret_flow->secrets},
         plan.prior.lineage,

@@ -268,6 +268,15 @@ bool accepts_upstream_outputs(Run& run, const RunRequest& request, const runtime
 
 }  // namespace
 
+void tell_outdated_protections(const runtime::Plan& plan, const Host& host) {
+  // It names no object, since a preview would have to withhold secret instance keys.
+  if (const size_t count = plan.outdated_protections; count > 0)
+    host.notice(
+        fmt::format("the state does not record the current `prevent_destroy` of {} object{}; an apply records it, even "
+                    "without changes",
+                    count, count == 1 ? "" : "s"));
+}
+
 std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const RunHost& host) {
   // If this plan fails, nobody must mistake an earlier file for it.
   if (!request.out.empty())
@@ -295,7 +304,9 @@ std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const Run
     // The root alone must not apply this plan: it would import undeclared objects, which the next plan destroys.
     for (const load::AddedFiles::File& file : generation.outside.files)
       plan->source_digest = runtime::sha256_hex(plan->source_digest + file.text);
-    return show_and_save(run, request, *plan);
+    const bool is_shown = show_and_save(run, request, *plan);
+    tell_outdated_protections(*plan, host);
+    return is_shown;
   });
   if (!is_good && !plan && !is_path_refused) save_failure(std::move(failure), request, host);
   return is_good ? std::move(plan) : nullptr;

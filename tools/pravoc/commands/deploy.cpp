@@ -71,8 +71,11 @@ std::optional<driver::Preview> preview_and_ask(const RunOptions& options, Sessio
     return std::nullopt;
   }
   if (options.auto_approve) return out;
-  // Nobody is asked then, so no state may be written.
-  if (std::ranges::all_of(out->roots, [](const auto& root) { return root.approved.empty(); })) return driver::Preview();
+  if (std::ranges::all_of(out->roots, [](const auto& root) { return root.approved.empty(); })) {
+    // Nobody is asked then, and a write makes saved plans stale, so only a state with something to record is written.
+    std::erase_if(out->roots, [](const auto& root) { return !root.has_outdated_protections; });
+    return out;
+  }
   if (!options.input) {
     report_error(session, diag::ApprovalRequired.kind,
                  "-input=false disables prompts; use -auto-approve or apply a change set");

@@ -49,6 +49,20 @@ class Safeguards(Depot):
             for mode in ("-destroy", "-refresh=true"):
                 self.refused("prevent-destroy", "plan", mode, f"-allow-destroy={address}")
 
+    def test_an_empty_plan_tells_of_protection_that_is_not_recorded(self):
+        note = "does not record the current `prevent_destroy`"
+        for code, setting in ((lambda more: item("a", "x", more), PROTECTED),
+                              (lambda more: spec(field("a", more)), GUARDED)):
+            self.change(code(""), code(""))
+            for more in (setting, ""):
+                self.write(code(more))
+                for option in ("-detailed-exitcode", "-incremental", "-incremental", "./..."):
+                    self.says(f"plan {option}", note)
+                self.says("apply -input=false ./...", "Deployment complete")
+                self.assertNotIn(note, self.says("apply ./...", "nothing to apply") + self.says("plan"))
+                self.write(code(""))
+                self.assertEqual(BANNER in self.says("plan -destroy"), bool(more))
+
     def test_an_empty_apply_records_protection_for_every_kind_of_plan(self):
         for code, setting in ((lambda label, more: item(label, "x", more), PROTECTED),
                               (lambda label, more: spec(field(label, more)), GUARDED)):
