@@ -44,12 +44,25 @@ class Schema(ProjectCase):
             self.write("main.cue", "package e\n" + re.sub(rf"({field}\S*) .*", rf"\1 {value}", form))
             self.says("plan", '"web"')
 
+    def test_its_cue_uses_the_provider_that_is_declared(self):
+        start = 'package e\nimport "pravo.dev/providers/hashicorp/random"\n'
+        for fields in ("$mine: random.#Provider", "east: $r: random.#Provider"):
+            self.write({"main.cue": start + fields, "pet.cue": "package e\n"})
+            form = re.sub(r"^  .*\n", "", self.out("schema", "random_pet"), flags=re.M)
+            self.assertNotIn("#Provider", form)
+            self.write("pet.cue", "package e\n" + form)
+            self.says("plan", "1 to add")
+        self.remove("pet.cue")
+        for fields in ("$a: random.#Provider\n$b: random.#Provider", "$a: random.#Provider\nx: missing", ""):
+            self.write("main.cue", start + fields)
+            self.says("schema random_pet", "Replace PROVIDER", "NAME: PROVIDER.#Resource.random_pet")
+
     def test_built_in_types_and_mistakes(self):
         self.write("resource {")
         self.says("schema random_password", 'resource "random_password" "NAME" { ', "length = number # required",
                   "see also `pravoc schema ephemeral.random_password`")
         self.says("schema data.terraform_remote_state", 'data "terraform_remote_state"', "backend = string")
-        self.says("schema provider.tls", 'provider "tls" {')
+        self.says("schema provider.tls", 'provider "tls" {', "built-in provider for hashicorp/tls")
         self.says("schema random_pasword", "did you mean `random_password`?", code=1)
         self.says("schema data.random_password", "has the type `data.random_password`", code=1)
         self.says("schema random_password.length", "no nested block `length`", code=1)

@@ -1,5 +1,6 @@
 #include "tools/pravoc/commands/schema.h"
 
+#include <map>
 #include <utility>
 
 #include <fmt/format.h>
@@ -15,6 +16,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/plugins.h"
+#include "tools/driver/install/builtin_providers.h"
 #include "tools/driver/install/requirements.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/formats/schema_text.h"
@@ -56,6 +58,11 @@ class SchemaCommand {
     is_cue_ = compilation->is_specification();
     const InterruptWatch interrupts;
     provider::Registry providers = driver::start_providers(*compilation, {.stop = &interrupts.count()});
+    if (compilation->configuration->readable()) {
+      // The released provider that `init` installs may have other arguments.
+      driver::announce_builtin_providers(*compilation, providers, print_note);
+      if (is_cue_) find_provider_fields(*compilation);
+    }
     if (session_.add_providers) session_.add_providers(providers);
     for (const std::string& address : candidates(*compilation)) {
       provider::Provider* provider = providers.unconfigured(address);
@@ -72,6 +79,14 @@ class SchemaCommand {
   }
 
  private:
+  void find_provider_fields(driver::Compilation& c) {
+    for (const std::string& address : driver::used_providers(c, nullptr)) provider_fields_[address];
+    const Program program = c.configuration->lower({}, c.diags);
+    for (const auto& body : program.bodies)
+      for (const ProviderInfo& provider : body->providers)
+        if (provider.alias.valid()) provider_fields_[provider.address].emplace_back(c.names.text(provider.alias));
+  }
+
   // The provider that the type is named after comes first.
   std::vector<std::string> candidates(const driver::Compilation& c) const {
     runtime::ProviderAddresses all;
@@ -117,12 +132,26 @@ class SchemaCommand {
     if (steps_.size() > 1) return steps_.back().str() + (is_cue_ ? ":" : "");
     if (!is_cue_)
       return fmt::format(R"({} "{}"{})", family.keyword, type_, family.types == nullptr ? "" : R"( "NAME")");
-    return family.types == nullptr ? fmt::format("${0}: {0}.#Provider &", package_of(address))
-                                   : fmt::format("NAME: ${}.{}.{} &", package_of(address), family.definition, type_);
+    if (family.types == nullptr) return fmt::format("${0}: {0}.#Provider &", package_of(address));
+    return fmt::format("NAME: {}.{}.{} &", provider_field(address), family.definition, type_);
+  }
+
+  // A placeholder if the user must choose, or if errors hide the declarations.
+  std::string provider_field(const std::string& address) const {
+    const auto found = provider_fields_.find(address);
+    if (found == provider_fields_.end()) return '$' + package_of(address);
+    return found->second.size() == 1 ? found->second[0] : "PROVIDER";
   }
 
   void print_declarations(const TypeFamily& family, const std::string& address) {
     const std::string package = package_of(address);
+    // A second declaration would have no settings, and could create the object on another server.
+    if (family.types != nullptr && provider_fields_.contains(address)) {
+      if (provider_fields_[address].size() != 1)
+        session_.out().write(fmt::format(
+            "// Replace PROVIDER with your provider, such as `${0}` after `${0}: {0}.#Provider`.\n", package));
+      return;
+    }
     session_.out().write(fmt::format("import \"pravo.dev/providers/{}{}\"\n\n", load::short_provider_address(address),
                                      package == path_basename(address) ? "" : ':' + package));
     if (family.types != nullptr) session_.out().write(fmt::format("${0}: {0}.#Provider\n\n", package));
@@ -159,6 +188,7 @@ class SchemaCommand {
   llvm::SmallVector<llvm::StringRef> steps_;  // the type, then its nested blocks
   std::string type_;
   bool is_cue_ = false;
+  std::map<std::string, std::vector<std::string>> provider_fields_;  // for each provider that a specification imports
   std::vector<std::string_view> known_types_;
   std::vector<std::string> unavailable_;
 };
