@@ -76,6 +76,15 @@ class Runs(Repository):
             self.says(command, "(dev): equal", "(prod): equal")
             self.says(command + " -environment=qa", "`dev`, `prod`", code=1)
 
+    @needs("terraform-1.15")
+    def test_compare_says_how_to_initialize_an_environment(self):
+        terraform = peers.program("terraform-1.15")
+        self.estate.write(root("app", backend("local")) | {"pravoc.hcl": roots("app", BOTH, FILES, PARTIAL)})
+        self.app("init -backend-config=path=dev.tfstate", program=terraform)
+        command = f"compare -with={terraform} -environment=dev ./..."
+        follow(self.estate, self.says(command, code=1), "run `pravoc init -environment={} {}` first")
+        self.says(command, "(dev): equal")
+
     def test_a_run_never_guesses(self):
         self.declare("http")
         for command in ("init", "plan", "apply", "state list", "output", "force-unlock -force x"):

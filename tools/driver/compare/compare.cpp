@@ -8,6 +8,7 @@
 #include <llvm/ADT/STLExtras.h>
 #include <re2/re2.h>
 
+#include "runtime/support/visible.h"
 #include "tools/driver/compare/change_differences.h"
 #include "tools/driver/compare/deviations.h"
 #include "tools/driver/compare/hosted_inputs.h"
@@ -112,8 +113,12 @@ class RootComparer {
     for (const std::string& assignment : selected->variables) peer_.declared_values.push_back("-var=" + assignment);
     if (!selected->fixed_workspace().empty()) peer_.variables.push_back("TF_WORKSPACE=" + selected->fixed_workspace());
     if (std::error_code ignored;
-        selected->sets_backend() || std::filesystem::exists(driver::record_directory(here), ignored))
+        selected->sets_backend() || std::filesystem::exists(driver::record_directory(here), ignored)) {
       peer_.variables.push_back("TF_DATA_DIR=" + driver::record_directory(here));
+      peer_.init_advice =
+          fmt::format("run `pravoc init -environment={} {}` first, which sets up this environment for both programs",
+                      runtime::shell_word(selected->name), runtime::shell_word(out_.directory));
+    }
     return true;
   }
 

@@ -41,13 +41,16 @@ constexpr std::string_view kOtherTitles[] = {"Call to unknown function",
 }  // namespace
 
 std::string describe_peer_errors(std::string_view errors, std::string_view program,
-                                 const std::vector<std::string>& arguments) {
+                                 const std::vector<std::string>& arguments, std::string_view init_advice) {
   const auto has = [&](std::string_view prefix, std::string_view text) {
     return errors.find(fmt::format("{}{}", prefix, text)) != std::string::npos;
   };
   for (const std::string_view title : kTitlesOfInit)
     if (has("Error: ", title))
-      return fmt::format("{}; run `{} init` first, in a copy if another program wrote the lock file\n", title, program);
+      return init_advice.empty()
+                 ? fmt::format("{}; run `{} init` first, in a copy if another program wrote the lock file\n", title,
+                               program)
+                 : fmt::format("{}; {}\n", title, init_advice);
   for (const std::string& argument : arguments)
     if (const std::string name = argument.substr(0, argument.find('='));
         has("flag provided but not defined: ", name + '\n'))

@@ -88,7 +88,7 @@ bool Planner::fail(const Words& arguments, const ChildResult& result) {
   if (!result.failure.empty()) return fail({result.failure});
   const std::string reason =
       fmt::format("{}'s `{}` failed with exit code {}", name, arguments.front(), result.exit_code);
-  if (is_peer()) return fail({reason, describe_peer_errors(result.errors, program, arguments)});
+  if (is_peer()) return fail({reason, describe_peer_errors(result.errors, program, arguments, init_advice)});
   return fail({reason, result.errors, documented_refusal(result.errors)});
 }
 

@@ -30,6 +30,7 @@ class Planner {
   Words declared_values;      // options before those of the request
   std::string hosted_values;  // the option after those, if the workspace has remote execution
   Words variables;            // of the environment, as "NAME=VALUE"
+  std::string init_advice;    // if its own `init` would not help
 
   // Of the last plan.
   std::optional<double> seconds;
