@@ -247,8 +247,8 @@ int run_program(Session& session, int argc, char** argv) {
     session.err().write(fmt::format("Run `pravoc {}-help` for usage.\n", command));
     return kError;
   }
-  if (session.exit_code == kError && !session.entered.empty())
-    print_note(fmt::format("the paths and commands above are relative to `{}`", printable(session.entered)));
+  if (session.exit_code == kError && !session.display.entered.empty())
+    print_note(fmt::format("the paths and commands above are relative to `{}`", printable(session.display.entered)));
   if (!json_into.finish())
     report_error(session, diag::OutputNotWritten.kind, "the file of -json-into could not be written completely");
   write_log(runtime::LogLevel::Info, fmt::format("exiting with code {}", session.exit_code));

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """`DIR`, `DIR/...` and `-environment` mean the same in every command that takes them."""
 import json
+import re
 import unittest
 from xml.etree import ElementTree
 
@@ -95,9 +96,19 @@ class Directories(ProjectCase):
 
     def test_advice_names_the_directory(self):
         self.says("check", "`DIR/...`")
+        for command in ("plan", "drift", "validate ."):
+            self.says(command, "`DIR/...`", code=1)
         self.says("init app", "`pravoc plan app`")
         self.says("plan -out=saved app")
         self.says("apply saved", "made in the directory `app`", code=1)
+
+    def test_a_variable_file_of_the_starting_directory_is_not_passed_over_silently(self):
+        self.write({"app/more.tf": SIZED, "app/dev.tfvars": "size = 0"})
+        self.assertNotIn("starts in", self.says("plan -var-file=dev.tfvars app"))
+        self.says("plan -var-file=app/dev.tfvars app", "starts in `app`", code=1)
+        self.write("dev.tfvars", "size = 1")
+        self.says("plan -var-file=dev.tfvars app", "starts in `app`", 'o = "a"')
+        self.assertNotIn("starts in", self.says(f"plan -var-file={self.path}/dev.tfvars app", 'o = "b"'))
 
     def test_tests_that_run_nothing_do_not_pass(self):
         self.says("test .", "`DIR/...`", code=1)
@@ -182,6 +193,12 @@ class Environments(ProjectCase):
         self.says("check app", "qa.tfvars", code=1, PRAVO_ENVIRONMENT="dev")
         self.says("check -environment=dev -baseline=b -update-baseline app", "other environments", code=1)
         self.says("test -environment=dev app", "-var-file", code=1)
+
+    def test_init_offers_the_plan_of_its_environment(self):
+        self.declare('environments = ["dev", "prod"]')
+        self.write("app/main.tf", ROOT)
+        offer = re.search(r"`(pravoc plan.*?)`", self.says("init -environment=dev app"))[1]
+        self.assertIn("1 to add", shell(self.project, offer).stdout)
 
     def test_tags_of_a_specification(self):
         self.declare('environments = ["dev", "prod"]', "tags = { stage = environment }")

@@ -98,7 +98,9 @@ Selection select_directories(const std::vector<Scope>& scopes, const Repository&
     std::ranges::copy_if(known, std::back_inserter(found), is_selected);
     if (found.empty() && std::ranges::none_of(deleted, is_selected)) {
       out.error =
-          fmt::format("no configuration files found in {}`{}`", scope.recursive ? "or below " : "", scope.written);
+          scope.recursive
+              ? fmt::format("no configuration files found in or below `{}`", scope.written)
+              : fmt::format("no configuration files found in `{}`; `DIR/...` also searches below DIR", scope.written);
       return out;
     }
     for (const std::string& directory : found) {

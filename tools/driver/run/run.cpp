@@ -191,9 +191,11 @@ bool Run::open() {
   keep_errors(c.diags);
   if (!is_valid) return false;
   if (purpose_.needs_files && !c.configuration->has_files()) {
-    diags.emit({}, diag::NothingToRun,
-               "no configuration files found; change to the configuration directory or use -chdir (`pravoc destroy` "
-               "does not need a configuration)");
+    diags
+        .emit({}, diag::NothingToRun,
+              "no configuration files found; change to the configuration directory or use -chdir (`pravoc destroy` "
+              "does not need a configuration)")
+        .help("`DIR/...` selects the roots below DIR, as in `./...`");
     return false;
   }
   write_log(runtime::LogLevel::Info, "the configuration is valid; opening the state");

@@ -13,6 +13,7 @@
 #include "runtime/plugins.h"
 #include "runtime/provider/plugin.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/cue_packages.h"
 #include "tools/driver/install/module_install.h"
@@ -148,6 +149,17 @@ void announce_providers(const driver::Compilation& compilation, InstallUi& ui) {
                                             : "Initializing provider plugins found in the configuration...");
 }
 
+std::string directory_operand(const Session& session) {
+  return session.display.entered.empty() ? "" : ' ' + runtime::shell_word(session.display.entered);
+}
+
+// It selects what this `init` has prepared.
+std::string plan_command(const Session& session) {
+  const std::string environment = Environment().get(driver::kEnvironmentVariable);
+  return fmt::format("pravoc plan{}{}", environment.empty() ? "" : " -environment=" + runtime::shell_word(environment),
+                     directory_operand(session));
+}
+
 void report_success(const driver::Compilation& compilation, bool faults, bool providers_work, bool json,
                     Session& session, InstallUi& ui) {
   const Dialect product = stands_in_for();
@@ -155,11 +167,12 @@ void report_success(const driver::Compilation& compilation, bool faults, bool pr
   const auto is_empty = [](const Diagnostic& diagnostic) { return diagnostic.kind == diag::NoConfiguration.kind; };
   if (std::ranges::any_of(compilation.diags.all(), is_empty))
     return ui.step("output_init_empty_message", fmt::format("{} initialized in an empty directory!", name));
-  std::string advice =
-      fmt::format("Run `pravoc check{0}` to check the configuration, or `pravoc plan{0}` to preview changes.",
-                  session.entered.empty() ? "" : ' ' + runtime::shell_word(session.entered));
-  if (faults) advice = "The configuration has errors; run `pravoc check` to see them.";
-  if (!providers_work) advice = "A provider is installed, but does not run here; `pravoc validate` shows why.";
+  const std::string directory = directory_operand(session);
+  std::string advice = fmt::format("Run `pravoc check{}` to check the configuration, or `{}` to preview changes.",
+                                   directory, plan_command(session));
+  if (faults) advice = fmt::format("The configuration has errors; run `pravoc check{}` to see them.", directory);
+  if (!providers_work)
+    advice = fmt::format("A provider is installed, but does not run here; `pravoc validate{}` shows why.", directory);
   if (product == Dialect::NotChosen && !json)
     return ui.step("",
                    providers_work ? fmt::format("{} {}", session.out().paint(Style::Add, "Ready."), advice) : advice);
@@ -245,8 +258,9 @@ void initialize(const InitOptions& options, const InterruptWatch& interrupts, Se
   session.exit_code = kOk;
   if (!options.roots.empty()) return;
   if (specification)
-    return ui.step("output_init_success_message",
-                   R"(pravo has been initialised. Run "pravoc plan" to see what it would do.)");
+    return ui.step(
+        "output_init_success_message",
+        fmt::format(R"(pravo has been initialised. Run "{}" to see what it would do.)", plan_command(session)));
   report_success(*compilation, faults, providers_work, options.json || session.json_into, session, ui);
 }
 

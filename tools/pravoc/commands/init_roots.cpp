@@ -44,8 +44,10 @@ bool initialize_roots(const affected::RootQuery& query, const std::atomic<int>& 
     }
     std::filesystem::current_path(start / root.directory, error);
     set_environment_option(root.environment);
+    session.display.entered = root.directory;
     if (error || !root.shared_state.empty() || !initialize(!visited.insert(root.directory).second))
       failed.push_back(label);
+    session.display.entered.clear();
     // The state of this root may have chosen one.
     if (!has_dialect) set_dialect_option(Dialect::NotChosen);
   }

@@ -49,10 +49,7 @@ std::string root_prefix(const affected::AffectedRoot& root) {
 
 void add_root_notes(const affected::AffectedRoot& root, Diagnostic& d) {
   if (!d.range.valid() || !root.environment.empty()) d.notes.push_back({{}, "in the root `" + root.label() + '`'});
-  if (root.directory != "." && d.help.find("`pravoc ") != std::string::npos)
-    d.notes.push_back({{},
-                       fmt::format("commands for this root need `-chdir={}`{}", runtime::shell_word(root.directory),
-                                   root.environment.empty() ? "" : " and its `-environment`")});
+  add_directory_note(root.directory, !root.environment.empty(), d);
 }
 
 driver::PreviewHost preview_host(Session& session) {

@@ -35,7 +35,16 @@ void enter_only_root(RunOptions& options, Session& session) {
   if (!options.since.empty() || !options.only.empty() || options.markdown) return;
   std::vector<std::string*> paths{&options.out, &options.timings_out};
   for (std::string& policy : options.policies) paths.push_back(&policy);
+  std::error_code ignored;
+  const std::filesystem::path start = std::filesystem::current_path(ignored);
   enter_only_directory(options.roots, paths, session);
+  if (session.display.entered.empty()) return;
+  // A shell completes the names of the directory in which the command is typed.
+  for (const frontend::VarArgument& argument : options.variables)
+    if (argument.is_file && std::filesystem::exists(start / argument.text, ignored) &&
+        !std::filesystem::equivalent(start / argument.text, argument.text, ignored))
+      print_note(fmt::format("`-var-file={}` starts in `{}`, so it does not name the file in the current directory",
+                             printable(argument.text), printable(session.display.entered)));
 }
 
 bool run_plan(const RunOptions& options, Session& session) {
@@ -132,13 +141,13 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
     if (row.kind != RunCommand::Import && row.kind != RunCommand::Recover)
       add_show_sensitive_flag(*command, session.display);
     command->callback([options, variables, &row, &session] {
+      options->variables = variables.values();
       enter_only_root(*options, session);
       refuse_contradictions(row.kind, *options);
       if (!options->roots.empty() && session.display.show_sensitive)
         throw CLI::ValidationError("a plan of several roots shows no values; use -show-sensitive with one root");
       options->is_destroy_command = row.kind == RunCommand::Destroy;
       options->destroy |= options->is_destroy_command;
-      options->variables = variables.values();
       read_target_files(*options);
       if (!run_with_timings(*options, session, [&] { return row.run(*options, session); })) session.exit_code = kError;
     });

@@ -30,14 +30,14 @@ void enter_only_directory(std::vector<std::string>& arguments, const std::vector
   if (arguments.size() != 1 || repository::pattern_directory(arguments[0])) return;
   for (std::string* path : paths)
     if (!path->empty()) *path = std::filesystem::absolute(*path);
-  session.entered = std::exchange(arguments, {})[0];
+  session.display.entered = std::exchange(arguments, {})[0];
   std::error_code error;
-  std::filesystem::current_path(session.entered, error);
+  std::filesystem::current_path(session.display.entered, error);
   // `path.cwd` is then the root, as it is with `DIR/...`, even after `-chdir`.
   if (!error) error = change_process_directory(".");
   if (error)
     throw CLI::ValidationError(
-        fmt::format("cannot change to directory `{}`: {}", printable(session.entered), error.message()));
+        fmt::format("cannot change to directory `{}`: {}", printable(session.display.entered), error.message()));
 }
 
 }  // namespace pravo::cli

@@ -36,6 +36,7 @@ struct Display {
   bool concise = false;  // no progress lines
   bool summary = false;  // of a plan: one line for each change
   bool show_sensitive = false;
+  std::string entered;  // the DIR of a command that has changed to it, which its advice must name
 };
 
 struct Session {
@@ -49,7 +50,6 @@ struct Session {
   bool no_color = false;
   Display display;
   int exit_code = kOk;
-  std::string entered;  // the DIR of a command that has changed to it
   // -var and -var-file of a command that needs values only for module sources, the backend and encryption.
   std::vector<frontend::VarArgument> variables;
   std::vector<std::string> tags;  // -t of a command that needs them only to select a workspace

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/compile/follow_ups.h"
 
 namespace pravo::cli {
@@ -54,9 +55,18 @@ std::string render_list(const RenderContext& context, const Display& display, st
   const bool compact = display.compact_warnings &&
                        std::ranges::none_of(diagnostics, [](const auto& d) { return d.severity == Severity::Error; });
   std::string out;
-  for (const Diagnostic& diagnostic : consolidate(std::move(diagnostics), display))
+  for (Diagnostic& diagnostic : consolidate(std::move(diagnostics), display)) {
+    add_directory_note(display.entered, false, diagnostic);
     out += compact ? render_compact(context, diagnostic) : render_text(context, diagnostic) + "\n";
+  }
   return out;
+}
+
+void add_directory_note(const std::string& directory, bool has_environment, Diagnostic& d) {
+  if (directory.empty() || directory == "." || d.help.find("`pravoc ") == std::string::npos) return;
+  d.notes.push_back({{},
+                     fmt::format("commands for this root need `-chdir={}`{}", runtime::shell_word(directory),
+                                 has_environment ? " and its `-environment`" : "")});
 }
 
 std::vector<Diagnostic> join_instances(const Diagnostics& diags, const Display& display) {
