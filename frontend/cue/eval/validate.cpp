@@ -69,8 +69,10 @@ class Validator {
     if (vertex.is_struct || vertex.is_list) {
       if (const Fault* fault = decided ? check_compound(cx_, vertex) : nullptr) report(fault, completeness);
     } else if (completeness == Completeness::Concrete) {
-      faults.push_back(cx_.fault(Fault::Kind::Incomplete, vertex, position_of(vertex),
-                                 fmt::format("{} is not concrete", describe_value(cx_, vertex))));
+      Fault* fault = cx_.fault(Fault::Kind::Incomplete, vertex, position_of(vertex),
+                               fmt::format("{} is not concrete", describe_value(cx_, vertex)));
+      fault->help = "the field has only a type or a constraint; give it a value, or delete it if it is optional";
+      faults.push_back(fault);
     }
   }
 

@@ -270,6 +270,10 @@ class NameResolver {
     constexpr size_t kMaxSuggestions = 20;
     auto error = diags_.emit(reference.range, diag::CueUndeclared, reference.name);
     if (++undeclared_ > kMaxSuggestions) return;
+    if (reference.name == "pravo") {
+      error.help("add `import \"pravo.dev/pravo\"` to this file");
+      return;
+    }
     for (const std::string_view path : library_paths()) {
       if (last_path_element(path) != reference.name) continue;
       error.help(fmt::format("add `import \"{}\"`", path));

@@ -42,6 +42,7 @@ class Hints(ProjectCase):
             (site + "s: #Site & {p: $tls}", "two different providers", site + "s: #Site & {p: $local}"),
             (FILE.replace("& ", "") % '"b"', "add `&`", FILE % '"b"'),
             (FILE.replace("$", "") % '"b"', "not to its package", FILE % '"b"'),
+            (FILE % '"b", source: string', "delete it", FILE % '"b"'),
             (FILE % '"b", owner: "x"', "`pravoc schema TYPE`", FILE % '"b"'),
             *[(FILE % use, "`home.value`", FILE % use.replace("home", "home.value"))
               for use in ("home", r'"\(home)"', '"a" + home')],
@@ -51,6 +52,16 @@ class Hints(ProjectCase):
                 self.says("plan", hint, code=1)
                 self.write("main.cue", HEADER + right)
                 self.says("plan", "1 to add")
+
+    def test_a_missing_import_of_pravo(self):
+        self.write({"main.cue": HEADER + FILE % '"b"', "more.cue": "package e\no: pravo.#Output & {value: 1}"})
+        line = re.search(r"add `(import .*?)`", self.says("plan", code=1))[1]
+        self.write("more.cue", self.read("more.cue").replace("\n", f"\n{line}\n", 1))
+        self.says("plan", "1 to add")
+
+    def test_a_misspelt_setting_of_roots(self):
+        self.write({"app/main.tf": "", "pravoc.hcl": block('roots "app"', 'environments = ["a"]', "var_file = []")})
+        self.says("plan ./...", "did you mean `var_files`?", code=1)
 
     def test_a_sensitive_output_of_another_root(self):
         self.write({"net/main.cue": HEADER + 'key: pravo.#Output & {value: "abc", sensitive: true}',
@@ -121,6 +132,11 @@ class Hints(ProjectCase):
                     "db/main.tf": variable + block('resource "aws_db_instance" "d"', 'instance_class = "x"',
                                                    "password = var.p")})
         self.assertIn("password_wo", follow(self.project, self.says("check app"), "preview it with {}").stdout)
+
+    def test_a_warning_names_the_directory_of_its_command(self):
+        for name, argument in (("a", "a"), ("b", "b/...")):
+            self.write(f"{name}/main.tf", 'provider "local" {}')
+            self.says(f"init {argument}", "pravoc providers lock", f"need `-chdir={name}`")
 
     def test_terragrunt_without_a_link(self):
         self.write({"main.tf": 'output "o" { value = 1 }', "terragrunt.hcl": ""})

@@ -278,9 +278,11 @@ std::vector<Survey> survey_directory(const std::string& directory, const Reposit
   driver::Compilation settings;
   if (root->has_diagnostics) driver::describe_root(directory, settings.sources, settings.names, settings.diags, option);
   const auto error = std::ranges::find(settings.diags.all(), Severity::Error, &Diagnostic::severity);
-  if (error != settings.diags.all().end())
-    out.front().settings_error = fmt::format("{}: {}", place_in(repository, directory, settings.sources, error->range),
-                                             driver::SecretText(settings.sources).shown(*error).message);
+  if (error == settings.diags.all().end()) return out;
+  const Diagnostic shown = driver::SecretText(settings.sources).shown(*error);
+  out.front().settings_error =
+      fmt::format("{}: {}{}{}", place_in(repository, directory, settings.sources, error->range), shown.message,
+                  shown.help.empty() ? "" : "; ", shown.help);
   return out;
 }
 
