@@ -29,7 +29,8 @@ def extension(schema):
 CHANGES = [
     Change("postgresql_role", r("role", name="@b"), ROLE, foreign=r("role.other", name="@b")),
     Change("postgresql_database", r("database", name="@b"), DATABASE, foreign=r("database.other", name="@b")),
-    Change("postgresql_schema", r("schema", name="public", database="@"), SCHEMA, kept=DATABASE),
+    Change("postgresql_schema", r("schema", name="@b", database="@"), SCHEMA, kept=DATABASE,
+           foreign=r("schema.other", name="@b", database=OF_DATABASE)),
     valid(r("role", name="@b"), ROLE, kept=r("database", name="@", owner=OF_ROLE)),
     Change("postgresql-role", r("database", name="@", owner="@")),
     Change("postgresql-role", r("role", name="@", roles=["@b"]), ROLE),
