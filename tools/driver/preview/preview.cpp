@@ -110,8 +110,6 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     for (const std::string& name : run->policy_names())
       run->host().notice(fmt::format("Policy {} is satisfied{}.", runtime::visible_line(name),
                                      plan.deferrals.empty() ? "" : " by what is not deferred"));
-    tell_outdated_protections(plan, run->host());
-    out_.has_outdated_protections = plan.outdated_protections > 0;
     RootQueue::Result result{
         {root_.label(), run->compilation().is_specification(), outputs_after(plan), plan.secret_flow->secrets},
         plan.prior.lineage,
@@ -136,7 +134,17 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       row.address = runtime::visible_line(run->addresses().named(NameKind::Output, name));
       row.reasons = {"it is deferred, and may change"};
     }
+    if (plan.outdated_protections > 0) add_outdated_protections(*run, plan);
     return run->close() ? std::optional(std::move(result)) : std::nullopt;
+  }
+
+  // Pipelines skip the apply of an unchanged root. A mere preview may belong to a team that applies with Terraform,
+  // whose roots would never be unchanged.
+  void add_outdated_protections(Run& run, const runtime::Plan& plan) {
+    if (id_.empty()) return run.host().notice(outdated_protections_text(plan));
+    out_.status = PreviewStatus::Changes;
+    out_.review.summary = "Only the record of `prevent_destroy` changes.";
+    out_.review.warnings.push_back({"Apply this root too:", outdated_protections_text(plan)});
   }
 
   // A change set is one file for roots with different keys.

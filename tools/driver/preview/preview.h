@@ -34,8 +34,7 @@ struct RootPreview {
   std::vector<std::string> errors;
   runtime::PlanCounts counts;
   Review review;
-  bool keeps_state = false;               // its directory was renamed, and it has a state
-  bool has_outdated_protections = false;  // see runtime::Plan; not saved
+  bool keeps_state = false;  // its directory was renamed, and it has a state
   // These are set only in a change set.
   std::vector<std::string> earlier;  // as in AffectedRoot
   PlanBasis basis;

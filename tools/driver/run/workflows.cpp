@@ -268,13 +268,11 @@ bool accepts_upstream_outputs(Run& run, const RunRequest& request, const runtime
 
 }  // namespace
 
-void tell_outdated_protections(const runtime::Plan& plan, const Host& host) {
-  // It names no object, since a preview would have to withhold secret instance keys.
-  if (const size_t count = plan.outdated_protections; count > 0)
-    host.notice(
-        fmt::format("the state does not record the current `prevent_destroy` of {} object{}; an apply records it, even "
-                    "without changes",
-                    count, count == 1 ? "" : "s"));
+std::string outdated_protections_text(const runtime::Plan& plan) {
+  return fmt::format(
+      "the state does not record the current `prevent_destroy` of {} object{}; an apply records it, even without "
+      "changes",
+      plan.outdated_protections, plan.outdated_protections == 1 ? "" : "s");
 }
 
 std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const RunHost& host) {
@@ -305,7 +303,7 @@ std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const Run
     for (const load::AddedFiles::File& file : generation.outside.files)
       plan->source_digest = runtime::sha256_hex(plan->source_digest + file.text);
     const bool is_shown = show_and_save(run, request, *plan);
-    tell_outdated_protections(*plan, host);
+    if (plan->outdated_protections > 0) host.notice(outdated_protections_text(*plan));
     return is_shown;
   });
   if (!is_good && !plan && !is_path_refused) save_failure(std::move(failure), request, host);

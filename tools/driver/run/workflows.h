@@ -28,8 +28,8 @@ enum class ApplyOutcome : uint8_t {
   Incomplete,  // the saved plan has deferred changes
 };
 
-// A pipeline that skips the apply of an empty plan would leave a new `prevent_destroy` unrecorded.
-void tell_outdated_protections(const runtime::Plan& plan, const Host& host);
+// It names no object, since a preview would have to withhold secret instance keys.
+std::string outdated_protections_text(const runtime::Plan& plan);
 
 std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const RunHost& host);
 bool explain_change(const RunRequest& request, const RunHost& host);

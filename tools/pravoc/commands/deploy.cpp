@@ -71,11 +71,11 @@ std::optional<driver::Preview> preview_and_ask(const RunOptions& options, Sessio
     return std::nullopt;
   }
   if (options.auto_approve) return out;
-  if (std::ranges::all_of(out->roots, [](const auto& root) { return root.approved.empty(); })) {
-    // Nobody is asked then, and a write makes saved plans stale, so only a state with something to record is written.
-    std::erase_if(out->roots, [](const auto& root) { return !root.has_outdated_protections; });
-    return out;
-  }
+  const auto has_changes = [](const driver::RootPreview& root) {
+    return root.status == driver::RootPreview::Status::Changes || !root.approved.empty();
+  };
+  // Nobody is asked then, so no state may be written.
+  if (std::ranges::none_of(out->roots, has_changes)) return driver::Preview();
   if (!options.input) {
     report_error(session, diag::ApprovalRequired.kind,
                  "-input=false disables prompts; use -auto-approve or apply a change set");

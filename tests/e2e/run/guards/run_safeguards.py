@@ -56,9 +56,11 @@ class Safeguards(Depot):
             self.change(code(""), code(""))
             for more in (setting, ""):
                 self.write(code(more))
-                for option in ("-detailed-exitcode", "-incremental", "-incremental", "./..."):
+                for option in ("-detailed-exitcode", "-incremental", "-incremental", "-detailed-exitcode ./..."):
                     self.says(f"plan {option}", note)
-                self.says("apply -input=false ./...", "Deployment complete")
+                self.says("plan -detailed-exitcode -markdown -out=changes ./...", "1 with changes", note, code=2)
+                self.says("show changes", note)
+                self.says("apply ./...", "Type `yes`", "Deployment complete", stdin="yes\n")
                 self.assertNotIn(note, self.says("apply ./...", "nothing to apply") + self.says("plan"))
                 self.write(code(""))
                 self.assertEqual(BANNER in self.says("plan -destroy"), bool(more))
