@@ -169,7 +169,7 @@ class Directories(ProjectCase):
         said = self.says("test ./...", "terraform_data.b", code=1)
         self.says("test -cleanup ./...", "terraform_data.b", code=1)
         self.write("net/allowed", "")
-        self.assertIn("Cleaned up 1 state", follow(self.project, said, "as in `pravoc test -cleanup {}`").stdout)
+        self.assertIn("Cleaned up 1 state", follow(self.project, said, "or `pravoc test -cleanup {}`").stdout)
 
     def test_an_interrupt_starts_no_further_module(self):
         self.write("app/more.tf", block('resource "terraform_data" "b"', block(

@@ -138,6 +138,13 @@ class Hints(ProjectCase):
             self.write(f"{name}/main.tf", 'provider "local" {}')
             self.says(f"init {argument}", "pravoc providers lock", f"need `-chdir={name}`")
 
+    def test_a_tested_module_that_needs_init(self):
+        self.write({"app/main.tf": block('module "m"', 'source = "../m"'),
+                    "m/main.tf": 'resource "aws_vpc" "v" {}', "m/a.tftest.hcl": 'mock_provider "aws" {}\nrun "r" {}'})
+        self.says("init ./...")
+        follow(self.project, self.says("test ./...", "[provider-missing]", code=1), "as in `pravoc init {}`")
+        self.says("test ./...", "1 passed")
+
     def test_terragrunt_without_a_link(self):
         self.write({"main.tf": 'output "o" { value = 1 }', "terragrunt.hcl": ""})
         self.assertTrue(self.out("-version").startswith("pravoc "))

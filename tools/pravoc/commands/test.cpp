@@ -138,10 +138,10 @@ void test_modules(const TestOptions& options, Session& session) {
     if (!options.json) session.out().write("\n");
   }
   if (!failed.empty())
-    report_error(
-        session, diag::RootsFailed.kind,
-        fmt::format("`test` failed in `{}`; add the directory to the commands above, as in `pravoc test -cleanup {}`",
-                    fmt::join(failed, "`, `"), runtime::shell_word(failed.front())));
+    report_error(session, diag::RootsFailed.kind,
+                 fmt::format("`test` failed in `{0}`; add the directory to any command above, as in `pravoc init {1}` "
+                             "or `pravoc test -cleanup {1}`",
+                             fmt::join(failed, "`, `"), runtime::shell_word(failed.front())));
   else if (totals.files == 0 && !options.cleanup && interrupt_count() == 0)
     report_error(session, diag::NothingToRun.kind,
                  options.filters.empty() ? "no test file was found; `DIR/...` also searches below DIR"

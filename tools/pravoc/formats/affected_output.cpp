@@ -25,7 +25,7 @@ constexpr OmissionText kOmissionTexts[] = {
     {affected::OmittedRoot::Kind::Hidden, "hidden",
      "`...` skips hidden directories; name it as an argument to include it"},
     {affected::OmittedRoot::Kind::Library, "library",
-     "taken for a library that nothing calls; name it as an argument to include it"},
+     "taken for a library, not a root; name it as an argument to include it"},
     {affected::OmittedRoot::Kind::Module, "module",
      "configured like a root, but used as a module; name it as an argument to include it"},
     {affected::OmittedRoot::Kind::Absent, "absent", "not checked out, so not analysed"},
