@@ -13,7 +13,10 @@ namespace {
 
 using driver::RootDrift;
 
-constexpr std::string_view kNoDrift = "no drift: the configuration does not depend on it";
+std::string no_drift_reason(const driver::ReviewChange& change) {
+  return change.is_gone ? "no drift: it is excluded, or is a local file that a new checkout lacks"
+                        : "no drift: the configuration does not depend on it";
+}
 
 std::string_view drift_status(const RootDrift& root) {
   return !root.errors.empty() ? "failed" : root.drift.empty() ? "clean" : "drifted";
@@ -37,7 +40,7 @@ std::string other_changes_note(std::span<const RootDrift> roots, bool all) {
 std::string drift_lines(const driver::ReviewChange& change, bool is_drift) {
   std::string out = fmt::format("  {} {}{}{}{}\n", change.is_gone ? "deleted" : "changed", change.address,
                                 change.attributes.empty() ? "" : ": ", change.attributes,
-                                is_drift ? "" : fmt::format(" ({})", kNoDrift));
+                                is_drift ? "" : fmt::format(" ({})", no_drift_reason(change)));
   for (const driver::ReviewLine& line : change.diff) out += fmt::format("  {}\n", line.text);
   return out;
 }
@@ -91,7 +94,7 @@ std::string drift_markdown(std::span<const RootDrift> roots, bool all) {
     for (const RootDrift& root : roots.first(is_drift || all ? roots.size() : 0))
       for (driver::ReviewChange change : is_drift ? root.drift : root.others) {
         change.address.insert(0, runtime::visible_line(root.root.label()) + ": ");
-        if (!is_drift) change.reasons = {std::string(kNoDrift)};
+        if (!is_drift) change.reasons = {no_drift_reason(change)};
         review.changes.push_back(std::move(change));
       }
   for (const RootDrift& root : roots)

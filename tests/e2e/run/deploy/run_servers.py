@@ -170,6 +170,7 @@ class WithFiles(Roots):
         shutil.copytree(self.path / "one", self.path / "two", symlinks=True)
         self.apply(cwd="one")
         self.says("drift", "which are no drift: 1", cwd="two")
+        self.says("drift -all", "a local file that a new checkout lacks", cwd="two")
         self.write("one/inventory", "edited")
         self.says("drift", "local_file.a", cwd="one", code=2)
 
