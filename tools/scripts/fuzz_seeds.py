@@ -34,7 +34,7 @@ def sections():
 
 def cue_programs():
     """The first byte says whether a program is a specification."""
-    sys.path.append(str(ROOT / "tests/e2e/cue"))
+    sys.path.append(str(ROOT / "tests/support"))
     import pending_programs
     yield from (b"\x01" + pending_programs.program(pending_programs.case(seed)[0]).encode() for seed in range(200))
     for file in [*(ROOT / "tests").rglob("*.cue"), *(ROOT.parent / "shared/conformance/cue/eval").glob("*/in/*.cue")]:
