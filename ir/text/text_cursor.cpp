@@ -5,6 +5,7 @@
 #include <llvm/ADT/StringExtras.h>
 #include <llvm/Support/ConvertUTF.h>
 
+#include "ir/base/unicode.h"
 #include "ir/diagnostics/text.h"
 #include "ir/text/text_format.h"
 
@@ -230,6 +231,8 @@ bool Cursor::skip_line(uint32_t begin) {
 
 std::optional<std::string> unescape_string(std::string_view literal) {
   if (literal.size() < 2 || literal.front() != '"' || literal.back() != '"') return std::nullopt;
+  // The printer would replace such bytes, so the text would not read back as the same program.
+  if (!is_valid_utf8(literal)) return std::nullopt;
   literal = literal.substr(1, literal.size() - 2);
   std::string out;
   out.reserve(literal.size());
