@@ -217,15 +217,11 @@ class Surveyor {
     if (!configuration.root_tests.empty() || has_entry_in(directory, "tests")) add_test_modules();
   }
 
-  // Only those below `tests`: a test may also run a root that lies elsewhere.
   void add_test_modules() {
     driver::CompileOptions options = survey_options(out_.directory);
     options.tests = true;
-    const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
-    if (!c->configuration->readable() || !c->is_terraform()) return;
-    for (const auto& tested : c->terraform().test_modules)
-      for (const load::Module& module : tested->modules)
-        if (repository::is_within(module.canonical, out_.directory + "/tests")) out_.modules.insert(module.canonical);
+    for (std::string& helper : driver::test_helper_directories(*driver::load_sources(options)))
+      out_.modules.insert(std::move(helper));
   }
 
   // Returns whether it has tags that no environment sets.

@@ -35,11 +35,12 @@ ComparedRoots select_roots(const std::vector<std::string>& arguments) {
     }
     driver::CompileOptions options;
     options.directory = directory;
-    options.tests = true;  // their helper modules are no roots
+    options.tests = true;
     options.sources = driver::CompileOptions::Sources::Optional;
     const auto compilation = driver::load_sources(options);
     if (!compilation->configuration->readable() || !compilation->is_terraform()) continue;
     for (const std::string& used : driver::used_directories(*compilation)) called.insert(used);
+    for (const std::string& helper : driver::test_helper_directories(*compilation)) called.insert(helper);
     if (has_state(directory, *compilation)) certain.insert(directory);
     if (repository::looks_like_library(*compilation)) without_plan.insert(directory);
   }

@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "frontend/terraform/load/files.h"
+#include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/real_paths.h"
 
 namespace pravo::driver {
@@ -68,6 +69,16 @@ std::vector<std::string> used_directories(const Compilation& compilation) {
   std::vector<std::string> out;
   const auto& modules = compilation.terraform().modules;
   for (size_t i = 1; i < modules.size(); ++i) out.push_back(modules[i].canonical);
+  return out;
+}
+
+std::vector<std::string> test_helper_directories(const Compilation& compilation) {
+  if (!compilation.configuration->readable() || !compilation.is_terraform()) return {};
+  const std::string tests = compilation.terraform().root().canonical + "/tests";
+  std::vector<std::string> out;
+  for (const auto& tested : compilation.terraform().test_modules)
+    for (const load::Module& module : tested->modules)
+      if (repository::is_within(module.canonical, tests)) out.push_back(module.canonical);
   return out;
 }
 
