@@ -130,6 +130,10 @@ class Equal(CompareCase):
         self.project.write("a/main.tf", data("a"))
         self.project.says(f"compare -with={TERRAFORM} -timings a", "-timings has no effect", "a: equal")
         self.project.says("compare -generate-moves-out=m.tf a", "does not accept -generate-moves-out", code=1)
+        listed = self.project.says("help compare")
+        for option in ("-timings", "-timings-out=FILE", "-allow-deferral"):
+            self.assertRegex(listed, option + r"\s+Accepted, but has no effect")
+        self.assertRegex(listed, r"-generate-moves-out=FILE\s+Refused")
 
     def test_helper_modules_of_tests_are_no_roots(self):
         self.project.write({"a/main.tf": data("a"), "a/tests/setup/main.tf": data("s"),

@@ -141,8 +141,10 @@ void add_compare_command(CLI::App& app, Session& session) {
   const VariableOptions variables(*command);
   options->flags = add_run_flags(*command, RunCommand::Plan, *options);
   command->get_option("--json")->description("Print the result as JSON");
-  for (const auto& [option, forwarding] : options->flags)
-    if (forwarding == Forwarding::Refused || forwarding == Forwarding::Unused) option->group(kHiddenOptions);
+  for (const auto& [option, forwarding] : options->flags) {
+    if (forwarding == Forwarding::Unused) option->group(kOtherOptions)->description("Accepted, but has no effect");
+    if (forwarding == Forwarding::Refused) option->group(kOtherOptions)->description("Refused: no file is written");
+  }
   for (const char* name : {"--detailed-exitcode", "--input"}) command->get_option(name)->group(kHiddenOptions);
   command->callback([options, variables, &session] {
     report_unusable_options(*options, session);
