@@ -9,6 +9,7 @@
 
 #include "frontend/settings/check_settings.h"
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
