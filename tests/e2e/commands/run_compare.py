@@ -139,6 +139,9 @@ class Equal(CompareCase):
         self.project.write({"a/main.tf": data("a"), "a/tests/setup/main.tf": data("s"),
                             "a/tests/a.tftest.hcl": 'run "r" {\n  module { source = "./tests/setup" }\n}\n'})
         self.assertNotIn("setup", self.project.says(f"compare -with={TERRAFORM} ./...", "a: equal"))
+        # A directory that has a state is a root, whoever else uses it.
+        self.project.apply(program=TERRAFORM, cwd="a/tests/setup")
+        self.project.says(f"compare -with={TERRAFORM} ./...", "a/tests/setup: equal", "2 roots: 2 equal")
 
     def test_several_roots(self):
         self.project.write({"a/main.tf": data("a"), "b/main.tf": 'module "m" { source = "../modules/m" }\n',
