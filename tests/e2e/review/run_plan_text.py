@@ -36,6 +36,18 @@ class PlanText(ProjectCase):
         self.hides("apply -auto-approve", "No changes.")
         self.hides("destroy -auto-approve", "at public-host")
 
+    def test_audit_says_that_it_misses_the_secrets_of_another_root(self):
+        self.write("db/main.tf", block('output "password"', f'value = sensitive("{SECRET}")', "sensitive = true"))
+        self.write("app/main.tf", reader("../db") + data("a", "input = local.up.password"))
+        self.apply(cwd="db")
+        self.says("plan -out=saved", cwd="app")
+        self.says("apply saved", cwd="app")
+        for command in ("audit -strict", "audit saved", "audit terraform.tfstate"):
+            self.hides(command, "misses any secret", "`pravoc check ./...`", cwd="app")
+        self.assertEqual(self.json("audit", "-json", cwd="app")["secrets"], [])
+        self.says("check ./...", "[secret-from-other-state]")
+        self.assertNotIn("misses", self.says("audit", cwd="db"))
+
     def test_a_guess_and_a_released_value_are_shown(self):
         self.write(reader("up") + 'locals { password = "only-guessed" }\n' +
                    data("a", "input = [local.password, nonsensitive(local.up.x)]"))

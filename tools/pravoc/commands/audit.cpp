@@ -6,12 +6,14 @@
 #include <nlohmann/json.hpp>
 
 #include "ir/diagnostics/commands.h"
+#include "runtime/builtin/terraform/other_states.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/audit.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/check/check_root.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/terminal/terminal.h"
 #include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
@@ -142,6 +144,14 @@ void show_json(const std::vector<RecordedSecret>& secrets, const Origins& origin
   session.out().write(out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
 }
 
+// Only the other root knows which of its outputs are sensitive, so a clean result says nothing about them.
+void note_remote_outputs(const runtime::State& state) {
+  if (builtin::recorded_remote_outputs(state).empty()) return;
+  print_note(
+      "`terraform_remote_state` has stored the outputs of another root without their sensitive marks, so `audit` "
+      "misses any secret among them; to find those, run `pravoc check ./...` in a directory above both roots");
+}
+
 void run_audit(const AuditOptions& options, Session& session) {
   Diagnostics diags;
   ProviderSchemas schemas;
@@ -157,10 +167,13 @@ void run_audit(const AuditOptions& options, Session& session) {
     text = driver::plain_text(state_host(session), std::move(*text), options.path);
     if (!text) return;
     if (runtime::looks_like_plan(*text)) {
-      if (std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags))
+      if (std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags)) {
         secrets = runtime::audit_plan(*plan, schemas.providers);
+        note_remote_outputs(plan->prior);
+      }
     } else if (std::optional<runtime::State> state = driver::parse_any_state(*text, options.path, diags)) {
       secrets = runtime::audit_state(*state, schemas.providers);
+      note_remote_outputs(*state);
     }
   } else {
     const std::optional<std::string> workspace_tag = driver::find_workspace_tag(state_host(session));
@@ -175,6 +188,7 @@ void run_audit(const AuditOptions& options, Session& session) {
                           fmt::format("there is no state at `{}`; check the tag `{}`", read->path, *workspace_tag));
     name = read->path;
     secrets = runtime::audit_state(read->state, schemas.providers);
+    note_remote_outputs(read->state);
   }
   report_faults(session, diags);
   if (diags.has_errors()) return;
