@@ -34,6 +34,7 @@
 #include "tools/pravoc/commands/schema.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
+#include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/options/environment_option.h"
 #include "tools/pravoc/options/help.h"
@@ -244,9 +245,11 @@ int run_program(Session& session, int argc, char** argv) {
     }
     if (!command.empty()) command += ' ';
     report_usage_error(session, message);
+    suggest_chdir(app, arguments);
     session.err().write(fmt::format("Run `pravoc {}-help` for usage.\n", command));
     return kError;
   }
+  if (session.exit_code == kError) suggest_chdir(app, arguments);
   if (session.exit_code == kError && !session.display.entered.empty())
     print_note(fmt::format("the paths and commands above are relative to `{}`", printable(session.display.entered)));
   if (!json_into.finish())

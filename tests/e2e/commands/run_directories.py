@@ -94,6 +94,18 @@ class Directories(ProjectCase):
         self.write("pravoc.hcl", block("plan", "strict = true", "incremental = true"))
         self.says("check net", "`incremental` has no effect", "1 warning")
 
+    def test_other_commands_suggest_chdir(self):
+        self.apply("./...")
+        for command in ("output", "state list", "audit", "show", "refresh"):
+            self.says(f"{command} net", f"`pravoc -chdir=net {command}`", code=1)
+            self.says(f"-chdir=net {command}")
+        self.says("destroy -environment=dev net", "`pravoc -chdir=net destroy`", code=1)
+        self.write("net/broken/main.tf", "{")
+        for command in ("output missing", "-chdir=net output broken", "apply net",
+                        *(f"{name} net/broken" for name in ("check", "validate", "init", "plan", "test"))):
+            self.assertNotIn("takes no directory", self.says(command, code=1))
+        self.assertNotIn("takes no directory", self.says("fmt -wrong net", code=1))
+
     def test_advice_names_the_directory(self):
         self.says("check", "`DIR/...`")
         for command in ("plan", "drift", "validate ."):

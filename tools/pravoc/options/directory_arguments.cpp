@@ -7,7 +7,11 @@
 #include <CLI/CLI.hpp>
 
 #include "ir/base/working_directory.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/language.h"
 #include "tools/driver/repository/directories.h"
+#include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/terminal/terminal.h"
 
 namespace pravo::cli {
 
@@ -38,6 +42,18 @@ void enter_only_directory(std::vector<std::string>& arguments, const std::vector
   if (error)
     throw CLI::ValidationError(
         fmt::format("cannot change to directory `{}`: {}", printable(session.display.entered), error.message()));
+}
+
+void suggest_chdir(const CLI::App& app, const std::vector<std::string>& arguments) {
+  const auto [end, command, words] = find_command(app, arguments);
+  // The commands with -environment work on a root. `apply` gives advice of its own.
+  if (command == nullptr || end == arguments.size() || words == "apply" ||
+      command->get_option_no_throw("--environment") == nullptr || command->get_option_no_throw("DIR") != nullptr)
+    return;
+  // In a root, `output vpc` names an output even if there is a directory `vpc`.
+  if (driver::has_sources(".") || !driver::has_sources(arguments.back())) return;
+  print_note(fmt::format("`{0}` takes no directory; to select that root, write `pravoc -chdir={1} {0}`", words,
+                         printable(runtime::shell_word(arguments.back()))));
 }
 
 }  // namespace pravo::cli

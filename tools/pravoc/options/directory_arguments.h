@@ -17,4 +17,7 @@ void add_directory_arguments(CLI::App& command, std::vector<std::string>& argume
 void enter_only_directory(std::vector<std::string>& arguments, const std::vector<std::string*>& paths,
                           Session& session);
 
+// After a failure: suggests -chdir if the last argument is a configuration's directory, and the command takes none.
+void suggest_chdir(const CLI::App& app, const std::vector<std::string>& arguments);
+
 }  // namespace pravo::cli
