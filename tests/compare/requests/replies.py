@@ -8,6 +8,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tools/compare"))
 import protocol  # noqa: E402
+from beside_terraform import without_hidden_record  # noqa: E402
 from harness import PRAVOC, Project, expect, main, peers  # noqa: E402
 from proxy import Proxy  # noqa: E402
 from reply_cases import CASES  # noqa: E402
@@ -103,7 +104,7 @@ def outcome(project, box):
     if box.case.saved:
         project.run("plan", "-out=plan")
     done = project.apply("-no-color", *(["plan"] if box.case.saved else box.case.options), code=None)
-    state = project.state()
+    state = json.loads(without_hidden_record(json.dumps(project.state())))
     objects = [(resource["name"], resource["provider"], *map(one.get, RECORDED))
                for resource in state["resources"] for one in resource["instances"]]
     return done.stderr, {"code": done.returncode, "applied": sorted(box.applied), "outputs": state.get("outputs", {}),
