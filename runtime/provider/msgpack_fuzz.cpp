@@ -1,6 +1,7 @@
 // Values in msgpack against a type that the input names: what can be read is written and read again, to the same value.
 #include <cstddef>
 #include <cstdint>
+#include <span>
 
 #include "runtime/provider/msgpack.h"
 
@@ -14,7 +15,11 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (!type) return 0;
   Result<Value> value = provider::decode_msgpack(input.substr(end + 1), *type);
   if (!value) return 0;
-  std::string encoded = provider::encode_msgpack(*value, *type);
+  // As in Terraform, minus zero is written as zero, so a set that has both would come back shorter.
+  const Value sent = value->transform([](std::span<const PathStep>, const Value& part) {
+    return part.kind() == ValueKind::Number && part.as_number().sign() == 0 ? Value::number(0) : part;
+  });
+  std::string encoded = provider::encode_msgpack(sent, *type);
   Result<Value> again = provider::decode_msgpack(encoded, *type);
   PRAVOC_CHECK(again.ok());
   // Refinements may be cut, so the texts are compared and not the values.

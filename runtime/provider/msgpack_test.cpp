@@ -46,6 +46,10 @@ Number number(std::string_view text) { return *Number::parse(text); }
 
 }  // namespace
 
+TEST_CASE("minus zero is written as zero") {
+  CHECK(hex(encode_msgpack(Value::number(number("-0")), Type::number())) == "00");
+}
+
 TEST_CASE("scalars") {
   check_both(Value::null(Type::string()), Type::string(), "c0");
   check_both(Value::boolean(true), Type::boolean(), "c3");
