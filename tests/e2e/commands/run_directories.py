@@ -97,9 +97,11 @@ class Directories(ProjectCase):
     def test_other_commands_suggest_chdir(self):
         self.apply("./...")
         for command in ("output", "state list", "audit", "show", "refresh"):
-            self.says(f"{command} net", f"`pravoc -chdir=net {command}`", code=1)
-            self.says(f"-chdir=net {command}")
-        self.says("destroy -environment=dev net", "`pravoc -chdir=net destroy`", code=1)
+            self.says(f"{command} net", "replace the argument with `-chdir=net`", code=1)
+            self.says(f"{command} -chdir=net")
+        targeted = "destroy -auto-approve -target=terraform_data.absent"
+        self.says(f"{targeted} net", "replace the argument with `-chdir=net`", code=1)
+        self.says(f"{targeted} -chdir=net", "0 destroyed")
         self.write("net/broken/main.tf", "{")
         for command in ("output missing", "-chdir=net output broken", "apply net",
                         *(f"{name} net/broken" for name in ("check", "validate", "init", "plan", "test"))):

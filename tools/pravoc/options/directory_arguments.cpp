@@ -52,7 +52,8 @@ void suggest_chdir(const CLI::App& app, const std::vector<std::string>& argument
     return;
   // In a root, `output vpc` names an output even if there is a directory `vpc`.
   if (driver::has_sources(".") || !driver::has_sources(arguments.back())) return;
-  print_note(fmt::format("`{0}` takes no directory; to select that root, write `pravoc -chdir={1} {0}`", words,
+  // A whole command to copy would lack the user's options, such as the -target of a destroy.
+  print_note(fmt::format("`{}` takes no directory; to select that root, replace the argument with `-chdir={}`", words,
                          printable(runtime::shell_word(arguments.back()))));
 }
 
