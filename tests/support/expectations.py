@@ -1,4 +1,5 @@
 """What the programs beside this one share: how they tell what was expected, and how they end."""
+import atexit
 import os
 import tempfile
 
@@ -30,6 +31,15 @@ def expect(what, condition, answer):
     failures.append(f"{what}\n  {str(answer)[:4000]}")
 
 
+@atexit.register
+def report_failures():
+    """An exit handler, so that a script also fails if it calls `expect` without `main`."""
+    for failure in failures:
+        print("FAILED " + failure, flush=True)
+    if failures:
+        os._exit(1)  # `sys.exit` has no effect in an exit handler
+
+
 def main(body):
     """Calls body(directory) with a directory of its own; the exit code that ctest expects."""
     if not PRAVOC:
@@ -37,7 +47,5 @@ def main(body):
         return 77
     with tempfile.TemporaryDirectory() as directory:
         body(directory)
-    for failure in failures:
-        print("FAILED " + failure)
     print(f"{len(failures)} expectations failed")
     return 1 if failures else 0

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""launch.py reports a skip as a skip, as a failure in CI, and never a failure as a skip."""
+"""launch.py reports a skip as a skip, as a failure in CI, and never a failure as a skip or a pass."""
 import os
 import pathlib
 import subprocess
 import sys
 
 LAUNCH = pathlib.Path(__file__).with_name("launch.py")
+EXPECT = f"PRAVOC=none {sys.executable} -c 'from expectations import expect, main; %s'"
 # a test as a shell script, its exit code for CTest, and the same in CI
 CASES = [
     ("echo fine", 0, 0),
@@ -19,6 +20,9 @@ CASES = [
     ("echo 'skipped: a part'; exit 1", 1, 1),
     ("echo 'skipped: a part'; kill -9 $$", 137, 137),
     ("echo 'FAILED one part'; exit 77", 1, 1),
+    (EXPECT % 'expect("it holds", True, "")', 0, 0),
+    (EXPECT % 'expect("it holds", False, "")', 1, 1),
+    (EXPECT % 'raise SystemExit(main(lambda _: expect("it holds", False, "")))', 1, 1),
 ]
 NO_CORPUS = "echo 'skipped: PRAVO_SHARED names no folder'"
 TERRAFORM = f"{sys.executable} -c 'import peers; peers.%s(\"terraform\")'"

@@ -11,7 +11,7 @@ import subprocess
 import tempfile
 
 import peers
-from harness import Project, expect_equal, require
+from harness import Project, require
 from project_case import block
 
 SPECIFICATION = """package estate
@@ -164,8 +164,9 @@ def staged(seed, base, peer):
             text = apply_in_rounds(project, is_killed)
             require(f"seed {seed}, step {step}: no further destroy", destroyed(text) <= lost, text)
             project.run("plan", "-detailed-exitcode")
-        expect_equal(f"seed {seed}, step {step}: the state", contents(ours), contents(theirs))
-        expect_equal(f"seed {seed}, step {step}: the specification", values(in_cue), values(ours))
+        for what, found, wanted in (("the state", contents(ours), contents(theirs)),
+                                    ("the specification", values(in_cue), values(ours))):
+            require(f"seed {seed}, step {step}: {what}", found == wanted, f"{found}\n  is not\n{wanted}")
         for _ in range(rng.randint(1, 3)):
             graph.edit()
 

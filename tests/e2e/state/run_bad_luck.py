@@ -498,7 +498,5 @@ if __name__ == "__main__":
         sys.exit(77)
     if sys.argv[1:2] == ["disks"]:
         disks(sys.argv[2])
-        for failure in failures:
-            print("FAILED " + failure)
         sys.exit(1 if failures else 0)
     sys.exit(main(body))
