@@ -216,6 +216,7 @@ int run_program(Session& session, int argc, char** argv) {
     if (const std::error_code error = change_process_directory(*where.path))
       return fail_before_parsing(session, diag::DirectoryUnreadable.kind,
                                  fmt::format("cannot change to directory `{}`: {}", *where.path, error.message()));
+    session.display.chdir = *where.path;
   }
   std::string fault = fault_of_reattach();
   if (fault.empty()) fault = fault_of_own_providers();

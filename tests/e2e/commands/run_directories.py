@@ -65,6 +65,21 @@ class Directories(ProjectCase):
         self.says("plan -destroy app", "1 to destroy")
         self.says("apply -auto-approve net", "cd net && pravoc apply", code=1)
 
+    def test_the_offered_apply_works_where_the_plan_was_typed(self):
+        # `path.cwd` is in the plan, so an apply that selects the root in another way fails.
+        selections = (["-chdir=my live/app"], ["my live/app"], ["-chdir=my live", "app"],
+                      ["-chdir=net", str(self.path / "my live/app")], ["-chdir=my live", "./..."])
+        for number, selection in enumerate(selections):
+            with self.subTest(selection=selection):
+                self.write("my live/app/main.tf", ROOT.replace("basename(path.cwd)", f"[path.cwd, {number}]"))
+                planned = self.pravoc("plan", "-out=it's saved", *selection)
+                if "./..." in selection:
+                    follow(self.project, planned, "Review it with `{}`")
+                    follow(self.project, planned, "apply it with `{}`")
+                else:
+                    shell(self.project, offered(planned, "To apply it, run: {}")[1])
+                self.pravoc("plan", "-detailed-exitcode", *selection)
+
     def test_an_output_does_not_replace_a_file_of_another_root(self):
         self.apply("./...")
         for name in ("net/terraform.tfstate", "net/main.tf"):

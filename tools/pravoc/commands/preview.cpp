@@ -34,10 +34,10 @@ bool save_change_set(const driver::Preview& preview, const RunOptions& options, 
     return false;
   }
   if (preview.has_all_plans() && !options.json && !options.markdown)
-    session.out().write(fmt::format(
-        "\nSaved the change set. Review it with `pravoc show {0}`, and apply it with `pravoc apply {0}`{1}.\n",
-        runtime::shell_word(options.out),
-        options.variables.empty() && options.tags.empty() ? "" : " and the same inputs"));
+    session.out().write(
+        fmt::format("\nSaved the change set. Review it with `{0} show {1}`, and apply it with `{0} apply {1}`{2}.\n",
+                    pravoc_in_same_directory(session.display), runtime::shell_word(options.out),
+                    options.variables.empty() && options.tags.empty() ? "" : " and the same inputs"));
   return true;
 }
 

@@ -36,8 +36,13 @@ struct Display {
   bool concise = false;  // no progress lines
   bool summary = false;  // of a plan: one line for each change
   bool show_sensitive = false;
+  std::string chdir;    // the value of -chdir
   std::string entered;  // the DIR of a command that has changed to it, which its advice must name
 };
+
+// The start of a command that runs in the same directory as this one, and with the same `path.cwd`. For example,
+// `pravoc -chdir=app` or `cd app && pravoc`.
+std::string pravoc_in_same_directory(const Display& display);
 
 struct Session {
   Session() = default;

@@ -342,10 +342,8 @@ void TextUi::saved(std::string_view plan_file) {
   else if (automated)
     session_.out().write(fmt::format("\nSaved the plan to {}.\n", file));
   else
-    session_.out().write(fmt::format("\nSaved the plan to {0}. To apply it, run: {1}pravoc apply {0}\n", file,
-                                     session_.display.entered.empty()
-                                         ? ""
-                                         : fmt::format("cd {} && ", runtime::shell_word(session_.display.entered))));
+    session_.out().write(fmt::format("\nSaved the plan to {}. To apply it, run: {} apply {}\n", file,
+                                     pravoc_in_same_directory(session_.display), runtime::shell_word(file)));
 }
 
 void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
