@@ -174,7 +174,7 @@ class Ledger : public provider::Provider {
 
   std::unique_ptr<provider::Provider> flat_;
   ProviderSchema schema_;
-  ReplySchedule schedule_{std::getenv("LEDGER_SCHEDULE")};
+  ReplySchedule schedule_{std::getenv("REPLY_SCHEDULE")};
 };
 
 }  // namespace

@@ -37,7 +37,8 @@ sdk::Definition define_safe();
 sdk::Definition define_ledger();
 
 // All of `ledger`: the above, and the resources and data sources `ledger_tree` and `ledger_blocks`, which add the
-// values of nested_values.h to the attributes of `ledger_object`. LEDGER_SCHEDULE=NUMBER seeds a ReplySchedule.
+// values of nested_values.h to the attributes of `ledger_object`. REPLY_SCHEDULE=NUMBER seeds a ReplySchedule.
+// With the provider's prefix, that variable would enter the keys of incremental plans, through a slow hash.
 std::unique_ptr<provider::Provider> make_ledger();
 
 // Has objects with unique names, as files in `depot/ZONE/TYPE/`, and logs each read to `depot.log`.

@@ -39,13 +39,10 @@ class ComparingPlans:
     """For a workspace. The history sets `counts` and `chooser`."""
 
     # The provider's variables are part of each key, so all plans of a history must see the same ones.
-    def use_schedule(self, seed):
-        first = self.environment.get("LEDGER_SCHEDULE", str(seed))
-        super().use_schedule(seed)
-        self.environment["LEDGER_SCHEDULE"] = first
-
     def run(self, program, command, *arguments, **options):
-        with unittest.mock.patch.dict(self.environment, {"LEDGER_FAIL": ""} if command == "plan" else {}):
+        with unittest.mock.patch.dict(self.environment):
+            if command == "plan":
+                self.environment.pop("LEDGER_FAIL", None)
             return super().run(program, command, *arguments, **options)
 
     def document(self, program, file, *options):

@@ -78,7 +78,7 @@ class History(histories.History):
         """Signals the apply in one of the steps of its creates. False if it has fewer."""
         workspace = self.workspace
         environment = workspace.environment | {"LEDGER_STALL": str(step_number)}
-        del environment["LEDGER_SCHEDULE"]  # it makes some calls on the thread that would cancel them
+        del environment["REPLY_SCHEDULE"]  # it makes some calls on the thread that would cancel them
         with subprocess.Popen([self.pravoc, "apply", "-auto-approve"], cwd=workspace.path, stdin=subprocess.DEVNULL,
                               env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
             while process.poll() is None and ("stall", "create", "-") not in workspace.events():

@@ -45,11 +45,13 @@ class Workspace:
         for found in step.imports:
             (self.path / "objects" / found["id"]).write_text(json.dumps(found))
         (self.path / "ledger.log").write_text("")
-        self.environment["LEDGER_FAIL"] = step.failure
+        self.environment.pop("LEDGER_FAIL", None)
+        if step.failure:
+            self.environment["LEDGER_FAIL"] = step.failure
 
     def use_schedule(self, seed):
         """Selects the order in which the provider replies, and how many calls run at once."""
-        self.environment["LEDGER_SCHEDULE"] = str(seed)
+        self.environment["REPLY_SCHEDULE"] = str(seed)
         self.parallelism = [10, 10, 10, 1, 2, 3, 50][seed % 7]
 
     def changing_files(self):
