@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
+# ctest-labels: soak serial
 # ctest-timeout: 7200
 """Incremental plans of many random histories equal the full ones, and change nothing on the strength of a record."""
 import histories

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
+# ctest-labels: soak serial
 # ctest-timeout: 7200
 """Many random histories give the same operations in both languages."""
 import histories

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
+# ctest-labels: soak serial
 # ctest-timeout: 7200
 """Many random histories of specifications hold the invariants."""
 import cue_histories

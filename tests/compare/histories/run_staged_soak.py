@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
+# ctest-labels: soak serial
 # ctest-timeout: 7200
 """Staged applies end where Terraform's `-target` runs do, and previews show every change, in many random histories."""
 import staged_histories

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
+# ctest-labels: soak serial
 # ctest-timeout: 7200
 """pravoc and Terraform take turns on the state of many random histories, and plan the same actions."""
 import histories

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
+# ctest-labels: soak serial
 # ctest-timeout: 7200
 """10,000 random configurations: what `check` accepts leaks nothing when it runs, and Terraform refuses none of it."""
 import sys

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
+# ctest-labels: soak serial
 # ctest-timeout: 7200
 """20,000 random specifications: `check` refuses those that leak, and no secret changes what the others record."""
 import sys
