@@ -10,8 +10,10 @@ import subprocess
 import time
 
 import histories
+import render
 from invariants import hold
 from model import uid_of
+from workspace import Workspace, errors_first
 
 # The objects of about half of the resources have a name. The ledger does not refuse a second object of a name.
 NAMES = """must_not_exist "object" {
@@ -31,6 +33,13 @@ def addresses_in(warnings, diagnostic):
     return set(re.findall(rf"`([^`\n]+)`[^\n]*\[{diagnostic}\]", warnings))
 
 
+class Renderer(render.Renderer):
+    def joined(self, lists):
+        # In a name, pravoc takes "" for null. The ledger replaces the object for that change, so a replacement with
+        # `create_before_destroy` would make two objects of one name, which an API with unique names refuses.
+        return f'coalesce({super().joined(lists)}, " ")'
+
+
 class History(histories.History):
     def __init__(self, path, pravoc, terraform, schedule_seed):
         # The provider must die with the run, or it would still change objects afterwards.
@@ -41,6 +50,9 @@ class History(histories.History):
         self.stranger = None  # the text of that object
         self.postponed_labels = {}  # by address, of the step that was killed last
         self.postponed = None  # a step that was to be killed; it is, once the next one is known
+
+    def make_workspace(self, path):
+        return Workspace(path, Renderer)
 
     def run_step(self, step, terraform_applies):
         destroys = "-destroy" in step.options
@@ -120,7 +132,7 @@ class History(histories.History):
         if "`create_before_destroy`" in result.stderr:
             options = {name: option.replace("-replace=", "-adopt=", 1) for name, option in options.items()}
             result = self.workspace.run(self.pravoc, "recover", *options.values())
-        hold(result.returncode == 0, "commands succeed", result.stderr[:1500])
+        hold(result.returncode == 0, "commands succeed", errors_first(result.stderr))
         for name, option in options.items():
             self.counts[f"decisions {option.split('=')[0]}"] += 1
             if option.startswith("-adopt"):
@@ -157,7 +169,8 @@ class History(histories.History):
             warnings += result.stderr
             self.counts["applies that stopped before a second create"] += 1
         errors = set(re.findall(r"^error: .*\[(.*)\]$", result.stderr, re.M))
-        hold(result.returncode == 0 or errors == {"destroy-unconfirmed"}, "commands succeed", result.stderr[:1500])
+        hold(result.returncode == 0 or errors == {"destroy-unconfirmed"}, "commands succeed",
+             errors_first(result.stderr))
         self.the_stranger_is_untouched(before)
         after = workspace.snapshot()
         hold(not (step.options and after.objects and not errors), "a destroy that leaves an object fails", warnings)

@@ -41,6 +41,9 @@ class Renderer:
         self.add(child, f'output "{name}"', f"value = {value}")
         return "concat(" + ", ".join(f"{child.local()}{index(key)}.{name}" for key in child.tags) + ")"
 
+    def joined(self, lists):
+        return f'join(" ", sort(concat({", ".join(lists)})))'
+
     def nested_values(self, resource):
         return []
 
@@ -64,7 +67,7 @@ class Renderer:
         for argument in ("links", "parents"):
             lists = [self.ids(resource.parent, r.target, r.tag) for r in resource.references if r.argument == argument]
             if lists:
-                lines.append(f'{argument} = join(" ", sort(concat({", ".join(lists)})))')
+                lines.append(f"{argument} = {self.joined(lists)}")
         lines += self.nested_values(resource)
         lines += self.depends_on(resource.parent, [r.target for r in resource.references if r.argument == "depends_on"])
         if arguments := self.lifecycle(resource):

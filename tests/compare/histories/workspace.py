@@ -19,6 +19,11 @@ class Violation(Exception):
         self.invariant = invariant
 
 
+def errors_first(text):
+    """A part of the diagnostics that is short enough for a report, in which no warning pushes out an error."""
+    return "\n\n".join(sorted(text.split("\n\n"), key=lambda one: not one.lower().startswith("error")))[:1500]
+
+
 class Workspace:
     time_limit = 120  # seconds for a command
 
@@ -76,7 +81,7 @@ class Workspace:
         except subprocess.TimeoutExpired as error:
             raise Violation("every run ends", " ".join(error.cmd)) from None
         if check and result.returncode:
-            raise Violation("commands succeed", f"{os.path.basename(program)} {command}\n{result.stderr[:1500]}")
+            raise Violation("commands succeed", f"{os.path.basename(program)} {command}\n{errors_first(result.stderr)}")
         return result
 
     def apply_and_kill(self, program, options, lines):
