@@ -50,14 +50,14 @@ const Redactions& redactions_of(const Plan& plan, View view) {
 // Redacts the changes of a plan, and notes for its apply what was hidden.
 class PlanRedactor {
  public:
-  // Without `out` it only records. With `providers` it also looks for copies of the plan's sensitive values.
-  PlanRedactor(Plan& plan, SecretFlow& flow, Redactions* out, provider::Registry* providers = nullptr)
+  // Without `out` it only records.
+  PlanRedactor(Plan& plan, SecretFlow& flow, Redactions* out, provider::Registry& providers)
       : plan_(plan),
         flow_(flow),
         out_(out),
         hidden_(plan.review.hidden ? *plan.review.hidden : plan.review.hidden.emplace()),
-        secrets_{flow, {}, [this](std::string_view text) { return holds_declared(text); }} {
-    if (providers != nullptr) schemas_.emplace(*providers);
+        secrets_{flow, {}, [this](std::string_view text) { return holds_declared(text); }},
+        schemas_(providers) {
     for (const std::string& text : flow.secrets)
       if (!flow.outlines.contains(text) && !flow.released.contains(text)) secrets_.copies.add(Value::string(text));
     for (const InstanceChange& change : plan.drift) drifted_.insert(change.address);
@@ -67,8 +67,8 @@ class PlanRedactor {
   const TextSet& old_secrets() const { return old_secrets_; }
 
   bool holds_declared(std::string_view text) {
-    if (!schemas_ || text.empty()) return false;
-    if (!declared_) declared_.emplace(declared_secrets(plan_, schemas_->registry()));
+    if (!is_review() || text.empty()) return false;
+    if (!declared_) declared_.emplace(declared_secrets(plan_, schemas_.registry()));
     return declared_->find(text) != nullptr;
   }
 
@@ -88,6 +88,9 @@ class PlanRedactor {
 
  private:
   using Attributes = std::vector<std::pair<Str, Value>>;
+
+  // Only a review looks for copies of all sensitive values of the plan.
+  bool is_review() const { return out_ == &plan_.review.redactions; }
 
   void add_messages() {
     // Most plans have no such text.
@@ -157,9 +160,12 @@ class PlanRedactor {
     ValueRedactor::Change sides{change.before, change.after, config_of(address), old, resource.type,
                                 resource.name, is_drift};
     if (const auto found = flow_.received.find(address); found != flow_.received.end()) sides.received = found->second;
-    if (schemas_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address))
-      if (const Schema* schema = schemas_->schema(change.provider, resource, change.before))
+    if (is_review() && change.is_news() && !old.is_null() && !drifted_.contains(change.address))
+      if (const Schema* schema = schemas_.schema(change.provider, resource, change.before))
         sides.unchanged = &schema->block;
+    if (any(change.before.deep_marks() | change.after.deep_marks()))
+      if (const Schema* schema = schemas_.schema(change.provider, resource.mode, resource.type))
+        sides.schema_type = schema->block.type;
     Attributes record = add(redaction_key(change, is_drift), sides, change.is_news());
     // The text has all addresses, since commands need them.
     if (!flow_.has_guesses) return keep(address, std::move(record));
@@ -210,7 +216,7 @@ class PlanRedactor {
   std::map<std::string, std::string>& hidden_;
   PlanSecrets secrets_;
   TextSet old_secrets_;
-  std::optional<RegistrySchemas> schemas_;
+  RegistrySchemas schemas_;
   std::optional<SecretCopies> declared_;
   std::set<InstanceAddress> drifted_;
 };
@@ -245,22 +251,24 @@ Diagnostic MessageRedactor::shown(Diagnostic d) const {
   return d;
 }
 
-void redact_text(Plan& plan) {
+void redact_text(Plan& plan, provider::Registry& providers) {
   SecretFlow untraced;
   untraced.has_guesses = false;
   SecretFlow& flow = plan.declared_flow ? *plan.declared_flow : untraced;
-  PlanRedactor redactor(plan, flow, &plan.review.in_text);
+  PlanRedactor redactor(plan, flow, &plan.review.in_text, providers);
   redactor.run();
   plan.review.secret_provisioners.assign(flow.provisioners.begin(), flow.provisioners.end());
   // A saved plan has these values anyway, unlike the other secrets of the flow.
   std::ranges::set_union(flow.foreign, redactor.old_secrets(), std::back_inserter(plan.review.unmarked_secrets));
 }
 
-void record_hidden_parts(Plan& plan, SecretFlow& flow) { PlanRedactor(plan, flow, nullptr).run(); }
+void record_hidden_parts(Plan& plan, SecretFlow& flow, provider::Registry& providers) {
+  PlanRedactor(plan, flow, nullptr, providers).run();
+}
 
 void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers) {
   Redactions& out = plan.review.redactions;
-  PlanRedactor(plan, flow, &out, &providers).run();
+  PlanRedactor(plan, flow, &out, providers).run();
   out.is_present = true;
   out.secrets += out.keys.size() + out.texts.size();
   if (out.secrets > 0) out.guesses.assign(flow.guesses.begin(), flow.guesses.end());

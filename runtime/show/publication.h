@@ -28,9 +28,9 @@ enum class View : uint8_t {
 };
 
 // Fills in ReviewRecord::in_text and `unmarked_secrets`, and starts `hidden`. It comes before the next two.
-void redact_text(Plan& plan);
+void redact_text(Plan& plan, provider::Registry& providers);
 // Completes ReviewRecord::hidden, for a plan that is only applied.
-void record_hidden_parts(Plan& plan, SecretFlow& flow);
+void record_hidden_parts(Plan& plan, SecretFlow& flow, provider::Registry& providers);
 // Also fills in ReviewRecord::redactions. The flow gets the old secrets.
 void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers);
 

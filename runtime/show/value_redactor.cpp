@@ -36,6 +36,27 @@ void add_flattened(const Value& value, std::vector<const Value*>& out) {
   for (const Value& element : value.elements()) add_flattened(element, out);
 }
 
+Type type_of_element(const Type& type, const Value& value, size_t index) {
+  if (type.kind() == TypeKind::Object) {
+    const size_t attribute = is_keyed(value) ? type.find(value.key(index).view()) : Type::npos;
+    return attribute == Type::npos ? Type() : type.elements()[attribute];
+  }
+  return type.is_collection() ? type.element() : Type();
+}
+
+// The keys of a marked value count as secrets, but the names that a schema gives are public. A set of blocks is marked
+// as a whole for one sensitive attribute, and other blocks have attributes with the same names.
+Value without_schema_names(const Value& value, const Type& type) {
+  if (!value.is_compound() || type.is_dynamic()) return value;
+  std::vector<Value> parts;
+  parts.reserve(value.length());
+  for (size_t i = 0; i < value.length(); ++i)
+    parts.push_back(without_schema_names(value.element(i), type_of_element(type, value, i)));
+  const bool has_own_keys = is_keyed(value) && type.kind() != TypeKind::Object;
+  return (has_own_keys ? Value::object(value.keys(), std::move(parts)) : Value::tuple(std::move(parts)))
+      .with_marks(value.marks());
+}
+
 bool is_wholly_withheld(const Value* given) { return scalar_text(*given) == kWithheldText; }
 bool is_secret_argument(const Value* given) { return any(given->marks()); }
 
@@ -84,8 +105,10 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
   if (!change_.is_drift && !change_.before.is_null()) add_unmarked_texts(change_.after, kept_);
   for (const Value* side : {&change_.before, &change_.after})
     for (size_t i = 0; any(side->deep_marks()) && is_keyed(*side) && i < side->length(); ++i)
-      if (!passes::is_plain_parameter(change_.type, *side, side->key(i)))
-        for (const Str& text : secret_texts({&side->element(i), 1})) add_own_secret(text);
+      if (any(side->element(i).deep_marks()) && !passes::is_plain_parameter(change_.type, *side, side->key(i))) {
+        const Value secret = without_schema_names(side->element(i), type_of_element(change_.schema_type, *side, i));
+        for (const Str& text : secret_texts({&secret, 1})) add_own_secret(text);
+      }
 }
 
 void ValueRedactor::add_own_secret(std::string_view text) {

@@ -34,6 +34,7 @@ class ValueRedactor {
     // Set if `before` is as it was recorded. The record then vouches for all that the provider does not compute.
     const SchemaBlock* unchanged = nullptr;
     std::span<const Str> received{};  // as in SecretFlow
+    Type schema_type{};               // of `before` and `after`; dynamic if there is no schema
   };
 
   ValueRedactor(const PlanSecrets& secrets, Change change);

@@ -161,6 +161,27 @@ class WithoutRecord(Reviewed):
         self.assertIn("former value", self.comment())
 
 
+class OwnSecrets(Reviewed):
+    """A set of blocks is marked as a whole, because each block has the sensitive attribute `secret`."""
+    plugins = {"ledger": "PRAVOC_PROVIDER"}
+
+    def write_blocks(self, *lines):
+        self.write(block('resource "ledger_blocks" "a"', 'label = "a"', *lines))
+        (self.path / "objects").mkdir()
+        self.pravoc("init")
+
+    def test_the_attribute_names_of_a_marked_set_hide_no_other_block(self):
+        self.write_blocks('set_block { secret = "mormat-set" }', 'single_block { pinned = "in plain view" }')
+        self.assertIn("in plain view", self.comment())
+        self.assertIn("in plain view", self.out("plan"))
+
+    def test_the_keys_of_a_value_without_a_schema_stay_hidden(self):
+        self.write(data("a", 'input = sensitive({ "mormat-key" = true })'))
+        self.apply()
+        self.assertNotIn("mormat", self.out("plan", "-destroy"))
+        self.comment("-destroy")
+
+
 class Sources(Reviewed):
     def test_a_preview_hides_each_kind_of_guess_in_both_languages(self):
         self.write({

@@ -100,13 +100,13 @@ void add_findings(const Compilation& compilation, const Diagnostics& published,
 }
 
 void add_redactions(runtime::Plan& plan, const runtime::PlanOptions& options, provider::Registry& providers) {
-  runtime::redact_text(plan);
+  runtime::redact_text(plan, providers);
   if (!options.traces_secrets && !options.records_secrets) return plan.review.hidden.reset();
   if (!plan.secret_flow) plan.secret_flow = std::make_shared<runtime::SecretFlow>();
   if (options.traces_secrets)
     runtime::find_redactions(plan, *plan.secret_flow, providers);
   else
-    runtime::record_hidden_parts(plan, *plan.secret_flow);
+    runtime::record_hidden_parts(plan, *plan.secret_flow, providers);
   // An apply without changes writes no state, unless that calls a secret public.
   if (!plan.applyable() && (plan.secret_flow->secrets.empty() || !gains_secret(plan))) plan.review.hidden.reset();
 }
