@@ -108,7 +108,9 @@ class PlanRedactor {
 
   // Whether something may be hidden of values that neither the configuration nor the record calls secret.
   bool needs_search(const Value& before, const Value& after, bool is_news) const {
-    return is_news && out_ != nullptr && (flow_.has_guesses || repeats_own_secret(before) || repeats_own_secret(after));
+    // An apply must record the copies of an object's own secrets, whether or not its plan was published.
+    if (out_ == nullptr) return is_news && any(after.deep_marks());
+    return is_news && (flow_.has_guesses || repeats_own_secret(before) || repeats_own_secret(after));
   }
 
   Value config_of(const std::string& address) const {

@@ -181,6 +181,21 @@ class OwnSecrets(Reviewed):
         self.assertNotIn("mormat", self.out("plan", "-destroy"))
         self.comment("-destroy")
 
+    def test_a_saved_plan_and_a_direct_apply_record_the_same_copies(self):
+        records = []
+        for is_saved in (True, False):
+            self.fresh_directory()
+            # The provider derives `chosen` from `text` in both blocks. The plan of an update knows the results.
+            self.write_blocks('set_block { text = "shared-text" }', 'single_block { text = "shared-text" }')
+            self.apply()
+            self.write(self.read("main.tf").replace('label = "a"', 'label = "a"\n  setting = 1'))
+            if is_saved:
+                self.pravoc("plan", "-out=saved")
+            self.apply(*["saved"] * is_saved)
+            records.append(self.instances("a")[0]["pravo_hidden"])
+        self.assertIn("(withheld)", records[0])
+        self.assertEqual(records[0], records[1])
+
 
 class Sources(Reviewed):
     def test_a_preview_hides_each_kind_of_guess_in_both_languages(self):
