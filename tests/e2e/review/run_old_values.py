@@ -165,8 +165,8 @@ class OwnSecrets(Reviewed):
     """A set of blocks is marked as a whole, because each block has the sensitive attribute `secret`."""
     plugins = {"ledger": "PRAVOC_PROVIDER"}
 
-    def write_blocks(self, *lines):
-        self.write(block('resource "ledger_blocks" "a"', 'label = "a"', *lines))
+    def write_blocks(self, *lines, type="ledger_blocks"):
+        self.write(block(f'resource "{type}" "a"', 'label = "a"', *lines))
         (self.path / "objects").mkdir()
         self.pravoc("init")
 
@@ -174,6 +174,16 @@ class OwnSecrets(Reviewed):
         self.write_blocks('set_block { secret = "mormat-set" }', 'single_block { pinned = "in plain view" }')
         self.assertIn("in plain view", self.comment())
         self.assertIn("in plain view", self.out("plan"))
+
+    def test_a_map_key_inside_a_marked_set_is_a_secret_of_its_object(self):
+        # The provider repeats each `text` in `derived`.
+        self.write_blocks(
+            'set_attr = [{ text = "x", secret = "mormat-set", map_attr = { the-own-key = { text = "y" } } }]',
+            'list_block { text = "the-own-key" }', 'list_block { text = "another-key" }', type="ledger_tree")
+        self.apply()
+        comment = self.comment("-destroy")
+        self.assertNotIn("derived for the-own-key", comment)
+        self.assertIn("derived for another-key", comment)
 
     def test_the_keys_of_a_value_without_a_schema_stay_hidden(self):
         self.write(data("a", 'input = sensitive({ "mormat-key" = true })'))
