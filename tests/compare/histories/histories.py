@@ -6,6 +6,7 @@ import functools
 import os
 import pathlib
 import random
+import re
 import shutil
 import tempfile
 
@@ -16,6 +17,13 @@ from invariants import hold
 from workspace import Violation, Workspace
 
 import peers
+
+# Terraform cannot plan these steps. pravoc applies them, and they must hold the invariants.
+TERRAFORM_FAULTS = {
+    "Error: Cycle:": "plans that Terraform refuses with a cycle",
+    "panic: inconsistent list element types.*ObjectWithOptionalAttrs":
+        "plans in which Terraform crashes on a typed output with optional attributes",
+}
 
 
 def actions(changes):
@@ -43,9 +51,10 @@ class History:
         try:
             theirs = actions(self.workspace.plan(self.terraform, "theirs.plan", step.options))
         except Violation as error:
-            if "Error: Cycle:" not in str(error):
+            fault = next((name for text, name in TERRAFORM_FAULTS.items() if re.search(text, str(error))), None)
+            if not fault:
                 raise
-            self.counts["plans that Terraform refuses with a cycle"] += 1
+            self.counts[fault] += 1
             return False
         ours = actions(changes)
         if any(option.startswith("-target") for option in step.options):
