@@ -98,6 +98,8 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
                                          arguments, of_loops);
                      };
                      if (kind == WalkKind::Plan) options.quirks = &quirks_;
+                     // A graph has untyped stand-ins for ephemeral resources, whose marks spread further in `flatten`.
+                     if (kind == WalkKind::Graph) options.oracle = nullptr;
                      options.on_domain = std::bind_front(&Walk::evaluated_domain, this);
                      options.on_unknown_domain = std::bind_front(&Walk::found_unknown_domain, this);
                      options.on_expanded = [this](ModuleInstance& parent, uint32_t call) { expanded(parent, call); };
