@@ -36,13 +36,26 @@ bool holds_something(const Value& value) {
   return !value.is_compound() || value.length() > 0;
 }
 
-// The texts in a value, each with its place.
+// The texts and sets in a value, each with its place. A set is sorted, so the index of a secret would tell how the
+// secret compares with its neighbours.
 template <class F>
-void for_each_text(const Value& value, const F& visit) {
+void for_each_text_or_set(const Value& value, const F& visit) {
   value.walk([&](std::span<const PathStep> path, const Value& part) {
-    if (part.kind() == ValueKind::String) visit(part.as_string(), path);
+    if (part.kind() != ValueKind::String && part.kind() != ValueKind::Set) return true;
+    visit(part, path);
+    return false;
+  });
+}
+
+// The places of the secrets that a value repeats.
+std::set<std::string> copied_secrets(const Value& value, const SecretCopies& copies) {
+  std::set<std::string> out;
+  value.walk([&](std::span<const PathStep>, const Value& part) {
+    if (part.kind() == ValueKind::String)
+      if (const std::string* secret = copies.find(part.as_string())) out.insert(*secret);
     return true;
   });
+  return out;
 }
 
 // The outermost sensitive parts that hold something.
@@ -158,18 +171,19 @@ class Auditor {
   void find_copies() {
     if (copies.empty()) return;
     for (const Recorded& recorded : all_) {
-      for_each_text(recorded.value, [&](std::string_view text, std::span<const PathStep> at) {
+      for_each_text_or_set(recorded.value, [&](const Value& part, std::span<const PathStep> at) {
         std::string place = path_to_string(at);
         if (is_marked(recorded.address, place)) return;
-        const std::string* secret = copies.find(text);
-        if (secret == nullptr) return;
-        RecordedSecret copy;
-        copy.address = recorded.address;
-        copy.resource = recorded.resource;
-        copy.place = place;
-        copy.reason = RecordedSecret::Reason::Copy;
-        copy.copy_of = *secret;
-        if (marked_.insert(copy.address + copy.place).second) found_.push_back(std::move(copy));
+        for (const std::string& secret : copied_secrets(part, copies)) {
+          RecordedSecret copy;
+          copy.address = recorded.address;
+          copy.resource = recorded.resource;
+          copy.place = place;
+          copy.reason = RecordedSecret::Reason::Copy;
+          copy.copy_of = secret;
+          marked_.insert(copy.address + copy.place);
+          found_.push_back(std::move(copy));
+        }
       });
     }
   }

@@ -2,6 +2,7 @@
 """What reviews and findings withhold, and what they keep."""
 import itertools
 import json
+import re
 import unittest
 
 from plans import data
@@ -137,6 +138,21 @@ class Published(ProjectCase):
         self.apply()
         self.write("b.tf", data("b", 'input = sensitive("two")'))
         self.assertRegex(self.comment(), r"adds to the state \(1\).*\n\n- `terraform_data.b.input`")
+
+    def test_a_stored_copy_has_an_index_in_a_list_but_not_in_a_set(self):
+        one, two = (f"data.null_data_source.echo.outputs.{name}" for name in ("one", "two"))
+        self.write('variable "one" { sensitive = true }\nvariable "two" { sensitive = true }\n' +
+                   block('data "null_data_source" "echo"', "inputs = { one = var.one, two = var.two }") +
+                   data("a", f'input = {{ list = ["middle", {one}], set = toset(["middle", {one}, {two}]),'
+                             f' blocks = [toset([{{ v = "middle" }}, {{ v = {two} }}])] }}'))
+        expected = [(".input.blocks[0]", "var.two"), (".input.list[1]", "var.one"),
+                    (".input.set", "var.one"), (".input.set", "var.two")]
+        for first, second in ("az", "za"):
+            comment = self.comment(f"-var=one={first}-{SECRET}", f"-var=two={second}-{SECRET}")
+            self.assertEqual(re.findall(r"`terraform_data\.a(.*)`: `contains (.*)`", comment), expected)
+            audited = json.loads(self.out("audit", "-json", "saved"))["secrets"]
+            self.assertEqual([(each["path"], each["copy_of"]) for each in audited
+                              if each["address"] == "terraform_data.a"], expected)
 
     def test_every_failure_gives_a_comment(self):
         text = PASSWORD + data("a", "triggers_replace = %s", block("lifecycle", "prevent_destroy = true"))
