@@ -1,6 +1,7 @@
 """Recorded answers of a peer, so that a comparison also runs where the peer is not installed."""
 import hashlib
 import json
+import operator
 import os
 import pathlib
 
@@ -15,8 +16,11 @@ class Recording:
         self.updating = os.environ.get("PRAVOC_UPDATE") == "1" and self.program
         self.answers = json.loads(self.file.read_text()) if self.file.exists() else {}
 
-    def answer(self, name, question, ask):
-        """`ask(program)` returns JSON data that depends only on `question`, which is JSON data too."""
+    def answer(self, name, question, ask, agree=operator.eq):
+        """`ask(program)` returns JSON data that depends only on `question`, which is JSON data too.
+
+        If the data varies between machines, `agree(live, recorded)` says whether the recording still holds.
+        """
         digest = hashlib.sha256(json.dumps(question, sort_keys=True).encode()).hexdigest()[:12]
         recorded = self.answers.get(name)
         if self.updating:
@@ -25,6 +29,6 @@ class Recording:
             self.file.write_text("{\n" + ",\n".join(sorted(rows)) + "\n}\n")
         elif recorded is None or recorded[0] != digest:
             raise AssertionError(f"{self.file.name} has no answer for this version of {name}: set PRAVOC_UPDATE=1")
-        elif self.program and (live := json.loads(json.dumps(ask(self.program)))) != recorded[1]:
+        elif self.program and not agree(live := json.loads(json.dumps(ask(self.program))), recorded[1]):
             raise AssertionError(f"{name}: the peer answers\n{live}\nbut {self.file.name} has\n{recorded[1]}")
         return recorded[1]

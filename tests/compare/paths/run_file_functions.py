@@ -95,7 +95,12 @@ def compare(base, seed, dialect, recording):
         project.remove("terraform.tfstate")
         return [summary(value, base) for value in values]
 
-    wanted = ask(recording.program) if sys.argv[1:] else recording.answer(str(seed), [files, links, source], ask)
+    def agree(live, recorded):
+        """Terraform refuses some malformed patterns on ext4, and matches nothing with them on tmpfs."""
+        return all(one == other or (may_refuse and not one and not other)
+                   for (_, may_refuse), one, other in zip(calls, live, recorded, strict=True))
+
+    wanted = ask(recording.program) if sys.argv[1:] else recording.answer(str(seed), [files, links, source], ask, agree)
     expect(f"seed {seed}: a third of the calls find something", sum(map(bool, wanted)) > len(calls) / 3, wanted)
     for (text, may_refuse), ours, theirs in zip(calls, ask(PRAVOC), wanted, strict=True):
         expect(f"{dialect}, seed {seed}: {text}", ours == theirs or (may_refuse and ours is None),
