@@ -18,6 +18,13 @@ void call(FunctionId id, std::initializer_list<Value> arguments) {
   format_value(*result);
 }
 
+// Some powers of two from 2^513 read back as their lower neighbour, in Terraform too.
+bool is_large_power_of_two(const Number& number) {
+  if (!number.is_integer()) return false;
+  const std::string bits = number.absolute().to_base(2);
+  return bits.size() > 513 && bits.rfind('1') == 0;
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
@@ -59,8 +66,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
       if (!n || n->is_infinite()) break;
       std::string printed = n->to_string();
       // Further from one, powers of five are rounded while reading, as Go does it, and the last bit may differ.
-      // Some powers of two from 2^513, which has 155 digits, read back as their lower neighbour, in Terraform too.
-      if (printed.size() < 155) PRAVOC_CHECK(*Number::parse(printed) == *n);
+      if (printed.size() <= 200 && !is_large_power_of_two(*n)) PRAVOC_CHECK(*Number::parse(printed) == *n);
       break;
     }
     case 4:
