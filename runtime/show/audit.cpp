@@ -1,6 +1,7 @@
 #include "runtime/show/audit.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -36,24 +37,25 @@ bool holds_something(const Value& value) {
   return !value.is_compound() || value.length() > 0;
 }
 
-// The texts and sets in a value, each with its place. A set is sorted, so the index of a secret would tell how the
-// secret compares with its neighbours.
-template <class F>
-void for_each_text_or_set(const Value& value, const F& visit) {
-  value.walk([&](std::span<const PathStep> path, const Value& part) {
-    if (part.kind() != ValueKind::String && part.kind() != ValueKind::Set) return true;
-    visit(part, path);
-    return false;
-  });
-}
+struct FoundCopy {
+  std::string place;
+  std::string secret;  // the address and place of the secret that it repeats
+  bool is_in_set = false;
+  auto operator<=>(const FoundCopy&) const = default;
+};
 
-// The places of the secrets that a value repeats.
-std::set<std::string> copied_secrets(const Value& value, const SecretCopies& copies) {
-  std::set<std::string> out;
-  value.walk([&](std::span<const PathStep>, const Value& part) {
+// A set is sorted, so the index of a copy would tell how the secret compares with its neighbours. All elements
+// therefore have the place `[*]`. `element` is the place of `value` if it is such an element.
+std::set<FoundCopy> copies_in(const Value& value, const SecretCopies& copies, const std::string& element = "") {
+  std::set<FoundCopy> out;
+  value.walk([&](std::span<const PathStep> path, const Value& part) {
     if (part.kind() == ValueKind::String)
-      if (const std::string* secret = copies.find(part.as_string())) out.insert(*secret);
-    return true;
+      if (const std::string* secret = copies.find(part.as_string()))
+        out.insert({element + path_to_string(path), *secret, !element.empty()});
+    if (part.kind() != ValueKind::Set) return true;
+    const std::string place = element + path_to_string(path) + "[*]";
+    for (const Value& each : part.elements()) out.merge(copies_in(each, copies, place));
+    return false;
   });
   return out;
 }
@@ -112,6 +114,11 @@ class Auditor {
     all_.push_back({std::move(address), "", value});
   }
 
+  // The values so far are planned. Those that follow are in the prior state.
+  void end_planned_values() {
+    for (Recorded& recorded : all_) recorded.is_planned = true;
+  }
+
   std::vector<RecordedSecret> finish() {
     find_copies();
     std::stable_sort(found_.begin(), found_.end(), [](const auto& a, const auto& b) {
@@ -127,6 +134,7 @@ class Auditor {
     std::string address;
     std::string resource;
     Value value;
+    bool is_planned = false;
   };
 
   // One plan can hold the same object twice: as it is, and as it will be.
@@ -170,21 +178,22 @@ class Auditor {
   // Secrets that also stand where nothing marks them: in a connection string, in user data, encoded or not.
   void find_copies() {
     if (copies.empty()) return;
+    std::map<std::pair<std::string, FoundCopy>, size_t> reported;  // the index in `found_`, by address and copy
     for (const Recorded& recorded : all_) {
-      for_each_text_or_set(recorded.value, [&](const Value& part, std::span<const PathStep> at) {
-        std::string place = path_to_string(at);
-        if (is_marked(recorded.address, place)) return;
-        for (const std::string& secret : copied_secrets(part, copies)) {
-          RecordedSecret copy;
-          copy.address = recorded.address;
-          copy.resource = recorded.resource;
-          copy.place = place;
-          copy.reason = RecordedSecret::Reason::Copy;
-          copy.copy_of = secret;
-          marked_.insert(copy.address + copy.place);
-          found_.push_back(std::move(copy));
-        }
-      });
+      for (const FoundCopy& found : copies_in(recorded.value, copies)) {
+        if (is_marked(recorded.address, found.place)) continue;
+        // Only a place in a set can hold further secrets.
+        if (!found.is_in_set) marked_.insert(recorded.address + found.place);
+        const auto [at, is_first] = reported.try_emplace({recorded.address, found}, found_.size());
+        RecordedSecret& copy = is_first ? found_.emplace_back() : found_[at->second];
+        copy.address = recorded.address;
+        copy.resource = recorded.resource;
+        copy.place = found.place;
+        copy.reason = RecordedSecret::Reason::Copy;
+        copy.copy_of = found.secret;
+        // The prior state comes last, and clears this if it has the same copy.
+        copy.is_added_to_set = found.is_in_set && recorded.is_planned;
+      }
     }
   }
 
@@ -237,6 +246,7 @@ void add_plan(Auditor& auditor, const Plan& plan, provider::Registry& providers)
     auditor.object(invocation.address, "", invocation.provider, invocation.config);
   for (const OutputChange& change : plan.outputs)
     auditor.other(fmt::format("output.{}", change.name), change.after, change.sensitive);
+  auditor.end_planned_values();
   add_state(auditor, plan.prior, providers);
 }
 

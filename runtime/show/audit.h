@@ -21,11 +21,12 @@ struct RecordedSecret {
   };
   std::string address;   // `aws_db_instance.main["a"]`, `output.token`, `var.token`
   std::string resource;  // without instance keys; empty for others
-  std::string place;     // in it: `.password`, `.settings[0].note`; empty: the whole
+  std::string place;     // in it: `.password`, `.settings[0].note`, `.a_set[*].note`; empty: the whole
   Reason reason = Reason::Schema;
   std::string copy_of;     // for Copy: address and place of the other one
   std::string write_only;  // the argument that takes the same value without recording it; empty: none is known
   std::string ephemeral;   // the ephemeral resource type that gives the same without recording it; empty: none is known
+  bool is_added_to_set = false;  // for Copy in a plan: the planned set repeats the secret, and the prior set does not
 };
 std::string_view reason_text(RecordedSecret::Reason reason);  // "schema", "configuration", "copy", "store"
 

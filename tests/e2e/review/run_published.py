@@ -12,6 +12,9 @@ SECRET = "marmot-glacier-quilt"
 PASSWORD = 'variable "db_password" {}\n'
 READER = block('data "terraform_remote_state" "up"', 'backend = "local"', 'config = { path = "up/terraform.tfstate" }')
 OUTPUTS = "data.terraform_remote_state.up.outputs"
+ECHO = ('variable "one" { sensitive = true }\nvariable "two" { sensitive = true }\n' +
+        block('data "null_data_source" "echo"', "inputs = { one = var.one, two = var.two }"))
+UNMARKED = {f"var.{name}": f"data.null_data_source.echo.outputs.{name}" for name in ("one", "two")}
 
 
 class Published(ProjectCase):
@@ -140,19 +143,33 @@ class Published(ProjectCase):
         self.assertRegex(self.comment(), r"adds to the state \(1\).*\n\n- `terraform_data.b.input`")
 
     def test_a_stored_copy_has_an_index_in_a_list_but_not_in_a_set(self):
-        one, two = (f"data.null_data_source.echo.outputs.{name}" for name in ("one", "two"))
-        self.write('variable "one" { sensitive = true }\nvariable "two" { sensitive = true }\n' +
-                   block('data "null_data_source" "echo"', "inputs = { one = var.one, two = var.two }") +
+        one, two = UNMARKED.values()
+        self.write(ECHO +
                    data("a", f'input = {{ list = ["middle", {one}], set = toset(["middle", {one}, {two}]),'
                              f' blocks = [toset([{{ v = "middle" }}, {{ v = {two} }}])] }}'))
-        expected = [(".input.blocks[0]", "var.two"), (".input.list[1]", "var.one"),
-                    (".input.set", "var.one"), (".input.set", "var.two")]
+        expected = [(".input.blocks[0][*].v", "var.two"), (".input.list[1]", "var.one"),
+                    (".input.set[*]", "var.one"), (".input.set[*]", "var.two")]
         for first, second in ("az", "za"):
             comment = self.comment(f"-var=one={first}-{SECRET}", f"-var=two={second}-{SECRET}")
             self.assertEqual(re.findall(r"`terraform_data\.a(.*)`: `contains (.*)`", comment), expected)
             audited = json.loads(self.out("audit", "-json", "saved"))["secrets"]
             self.assertEqual([(each["path"], each["copy_of"]) for each in audited
                               if each["address"] == "terraform_data.a"], expected)
+
+    def test_secrets_that_join_and_leave_a_set(self):
+        subsets = [set(each) for size in range(3) for each in itertools.combinations(UNMARKED, size)]
+        self.environment.update(TF_VAR_one=f"a-{SECRET}", TF_VAR_two=f"z-{SECRET}")
+        before = set()
+        for step, after in enumerate(itertools.chain(*itertools.product(subsets, repeat=2))):
+            elements = ", ".join([f'"middle {step}"', *(UNMARKED[name] for name in after)])
+            self.write(ECHO + data("a", f"triggers_replace = toset([{elements}])"))
+            added = re.findall(r"`terraform_data\.a.*`: `contains (.*)`", self.comment())
+            self.assertEqual(added, sorted(after - before), (before, after))
+            audited = json.loads(self.out("audit", "-json", "saved"))["secrets"]
+            self.assertCountEqual([each["copy_of"] for each in audited if each["address"] == "terraform_data.a"],
+                                  before | after, (before, after))
+            self.pravoc("apply", "saved")
+            before = after
 
     def test_every_failure_gives_a_comment(self):
         text = PASSWORD + data("a", "triggers_replace = %s", block("lifecycle", "prevent_destroy = true"))

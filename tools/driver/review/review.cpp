@@ -182,8 +182,8 @@ void add_stored_secrets(Review& review, const runtime::Plan& plan, provider::Reg
   for (const runtime::OutputChange& change : plan.outputs)
     if (change.action != runtime::Action::NoOp && !change.after.is_null()) written["output." + change.name] = false;
   for (runtime::RecordedSecret& secret : runtime::audit_plan(plan, providers)) {
-    const bool is_new = written.contains(secret.address) &&
-                        (written[secret.address] || !earlier.contains(secret.address + secret.place));
+    const bool is_new = written.contains(secret.address) && (written[secret.address] || secret.is_added_to_set ||
+                                                             !earlier.contains(secret.address + secret.place));
     // A path can lead through a key that is a copy.
     if (declared.find(secret.place) != nullptr) secret.place.clear();
     if (declared.find(secret.copy_of) != nullptr) secret.copy_of = "another secret";
