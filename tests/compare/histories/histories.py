@@ -6,7 +6,6 @@ import functools
 import os
 import pathlib
 import random
-import re
 import shutil
 import tempfile
 
@@ -17,13 +16,6 @@ from invariants import hold
 from workspace import Violation, Workspace
 
 import peers
-
-# Terraform cannot plan these steps. pravoc applies them, and they must hold the invariants.
-TERRAFORM_FAULTS = {
-    "Error: Cycle:": "plans that Terraform refuses with a cycle",
-    "panic: inconsistent list element types.*ObjectWithOptionalAttrs":
-        "plans in which Terraform crashes on a typed output with optional attributes",
-}
 
 
 def actions(changes):
@@ -51,10 +43,9 @@ class History:
         try:
             theirs = actions(self.workspace.plan(self.terraform, "theirs.plan", step.options))
         except Violation as error:
-            fault = next((name for text, name in TERRAFORM_FAULTS.items() if re.search(text, str(error))), None)
-            if not fault:
+            if "Error: Cycle:" not in str(error):
                 raise
-            self.counts[fault] += 1
+            self.counts["plans that Terraform refuses with a cycle"] += 1
             return False
         ours = actions(changes)
         if any(option.startswith("-target") for option in step.options):

@@ -53,6 +53,7 @@ def constant_items(resource):
 
 class Renderer(render.Renderer):
     computes_keys_in_resources = True
+    repeats_optional_outputs = True
 
     def __init__(self, configuration):
         super().__init__(configuration)
@@ -83,8 +84,9 @@ class Renderer(render.Renderer):
         return self.choose(options, "ids", self.name(target, tag))
 
     def child_ids(self, child, name, value):
+        note = ", note = optional(string)" if self.repeats_optional_outputs or not child.repeat else ""
         typed, read = self.choose([(None, ""), ("list(string)", ""),
-                                   ("object({ ids = list(string), note = optional(string) })", ".ids")],
+                                   (f"object({{ ids = list(string){note} }})", ".ids")],
                                   "type", child.directory, name)
         self.add(child, f'output "{name}"', f"value = {{ ids = {value} }}" if read else f"value = {value}",
                  *([f"type = {typed}"] if typed else []))
@@ -131,9 +133,13 @@ class Renderer(render.Renderer):
 
 
 class TerraformRenderer(Renderer):
-    """In Terraform, `module.m[k].out` depends on the whole module, and would often close a cycle."""
+    """Avoids what Terraform cannot run."""
 
+    # In Terraform, `module.m[k].out` depends on the whole module, and would often close a cycle.
     computes_keys_in_resources = False
+    # Terraform 1.15.5 crashes in some plans and applies if the output type of a module with `count` or `for_each`
+    # has an optional attribute.
+    repeats_optional_outputs = False
 
 
 def outputs_of(configuration):
