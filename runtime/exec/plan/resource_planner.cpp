@@ -62,8 +62,11 @@ Step<> ResourcePlanner::plan(TaskId task, const ResourceInfo& info, const Schema
 // ephemeral ones from what it reads.
 Step<Value> ResourcePlanner::evaluate(TaskId task, const Schema& type) {
   const bool may_echo = type.block.any_write_only && (with_.order.uses.any() || !with_.plan.ephemeral_given.empty());
-  if (with_.is_refresh() && (!may_echo || !with_.rules.uses_blocks)) return empty_block(type.block);
-  return with_.walk.evaluate_config(task, type);
+  if (!with_.is_refresh() || (may_echo && with_.rules.uses_blocks)) return with_.walk.evaluate_config(task, type);
+  // An instance of a specification waits only for what it evaluates, but a data source may write the object's file.
+  if (with_.graph.orders_instances() && !with_.completion.await(task, with_.graph.needs_of(with_.walk.node(task))))
+    return Halt::Waiting;
+  return empty_block(type.block);
 }
 
 Step<> ResourcePlanner::ask_provider(ManagedInstance instance, provider::Provider* provider) {

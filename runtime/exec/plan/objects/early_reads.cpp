@@ -22,7 +22,7 @@ EarlyReads::EarlyReads(const PlanParts& parts, const Obstacles& obstacles) : wit
     if (config == kNoConfig || order.configs[config].needs_key() ||
         order.configs[config].recorded != resource.provider || order.graph.info(node).mode != ResourceMode::Managed ||
         with_.context.program.text(order.graph.info(node).type) != resource.address.type ||
-        most_demanding(order.graph.explicit_dependencies(node)) == Named::Ephemeral)
+        names_ephemeral(order.graph.explicit_dependencies(node)))
       return;
     for (const StateInstance& instance : resource.instances)
       if (instance.current && instance.current->provider_key.is_none() &&
@@ -40,23 +40,45 @@ EarlyReads::EarlyReads(const PlanParts& parts, const Obstacles& obstacles) : wit
     with_.tasks.spawn([this, config = entry.first](TaskId task) { return await_provider(task, config); });
 }
 
-// Of what a `depends_on` names. A data source may prepare the access to an object, and an ephemeral resource may be the
-// tunnel to it.
-EarlyReads::Named EarlyReads::most_demanding(NodeIndex node) {
-  if (node == kNoNode) return Named::Managed;
-  const auto [known, is_new] = named_.try_emplace(node, Named::Managed);
-  const DependencyGraph& graph = with_.context.order->graph;
+// An ephemeral resource may be the tunnel to the object.
+bool EarlyReads::names_ephemeral(NodeIndex depends_on) {
+  if (depends_on == kNoNode) return false;
+  const auto [known, is_new] = names_ephemeral_.try_emplace(depends_on, false);
+  const DependencyGraph& graph = with_.graph;
   std::unordered_set<NodeIndex> seen;
-  for (std::vector<NodeIndex> todo{node}; is_new && !todo.empty();) {
+  for (std::vector<NodeIndex> todo{depends_on}; is_new && !todo.empty();) {
     const NodeIndex n = todo.back();
     todo.pop_back();
     if (!seen.insert(n).second) continue;
-    if (!graph[n].is_resource())
-      todo.insert(todo.end(), graph[n].needs.begin(), graph[n].needs.end());
-    else if (graph.info(n).mode != ResourceMode::Managed)
-      known->second = std::max(known->second, graph.is_ephemeral(n) ? Named::Ephemeral : Named::Data);
+    if (!graph[n].is_resource()) todo.insert(todo.end(), graph[n].needs.begin(), graph[n].needs.end());
+    known->second |= graph.is_ephemeral(n);
   }
   return known->second;
+}
+
+// A data source that the block depends on, however indirectly, and that is not complete; kNoNode if there is none. It
+// may write the file that is the object, or prepare the access to it.
+NodeIndex EarlyReads::unread_data_behind(NodeIndex resource) {
+  std::vector<std::pair<NodeIndex, size_t>> path{{resource, 0}};  // with the index of the next dependency
+  while (!path.empty()) {
+    const auto [node, next] = path.back();
+    const auto known = unread_data_.find(node);
+    const bool is_data = with_.graph[node].is_resource() && with_.graph.info(node).mode == ResourceMode::Data;
+    const NodeIndex data = is_data ? node : known == unread_data_.end() ? kNoNode : known->second;
+    if (!with_.completion.is_complete(data)) {
+      for (const auto& step : path) unread_data_[step.first] = data;
+      return data;
+    }
+    const bool is_clear = is_data || (known != unread_data_.end() && known->second == kNoNode);
+    if (is_clear || next == with_.graph[node].needs.size()) {
+      unread_data_[node] = kNoNode;
+      path.pop_back();
+    } else {
+      ++path.back().second;
+      path.emplace_back(with_.graph[node].needs[next], 0);
+    }
+  }
+  return kNoNode;
 }
 
 Step<> EarlyReads::await_provider(TaskId task, ConfigIndex config) {
@@ -71,8 +93,7 @@ Step<> EarlyReads::await_provider(TaskId task, ConfigIndex config) {
 Step<> EarlyReads::read(TaskId task, Read& read) {
   if (is_pointless() || read.is_taken) return {};
   const Order& order = *with_.context.order;
-  const NodeIndex named = order.graph.explicit_dependencies(read.node);
-  if (most_demanding(named) == Named::Data && !with_.completion.await(task, named)) return Halt::Waiting;
+  if (!with_.completion.await(task, unread_data_behind(read.node))) return Halt::Waiting;
   const ResourceInfo& info = order.graph.info(read.node);
   const Schema* type = resource_schema(with_.registry, with_.context.program, info);
   provider::Provider* provider = PRAVO_AWAIT(with_.walk.provider_for(task, {order.config_of(read.node), false}));

@@ -1,5 +1,5 @@
 // Refreshes recorded objects in the slots that would be idle while their dependencies are planned. A read needs only
-// the record and its provider.
+// the record, its provider and the data sources behind its block.
 #pragma once
 
 #include <functional>
@@ -32,9 +32,9 @@ class EarlyReads {
     EventId done = kNoEvent;  // once it has begun
     std::shared_ptr<RefreshOutput> output{};
   };
-  enum class Named : uint8_t { Managed, Data, Ephemeral };
 
-  Named most_demanding(NodeIndex node);
+  bool names_ephemeral(NodeIndex depends_on);
+  NodeIndex unread_data_behind(NodeIndex resource);
   bool is_pointless() const { return with_.context.stopping() || with_.diags.has_errors(); }
   Step<> await_provider(TaskId task, ConfigIndex config);
   Step<> read(TaskId task, Read& read);
@@ -44,7 +44,8 @@ class EarlyReads {
   std::vector<Read> reads_;  // in topological order
   llvm::DenseMap<const InstanceObject*, uint32_t> of_object_;
   std::map<ConfigIndex, std::vector<uint32_t>> of_provider_;
-  llvm::DenseMap<NodeIndex, Named> named_;
+  llvm::DenseMap<NodeIndex, bool> names_ephemeral_;
+  llvm::DenseMap<NodeIndex, NodeIndex> unread_data_;  // the last answer for a node
 };
 
 }  // namespace pravo::runtime
