@@ -74,6 +74,9 @@ ImportOutput import_object(provider::Provider& provider, std::string_view type, 
 
 // --- planning
 
+// What the unknown settings of a provider may select. Tags and timeouts select nothing.
+enum class ProviderDoubt : uint8_t { None, Account, Server };
+
 struct PlanInput {
   std::string_view type;
   const Schema* schema = nullptr;
@@ -85,7 +88,7 @@ struct PlanInput {
   bool only_reads_changes = false;         // refresh only if the record shows a change
   bool only_reads = false;                 // nothing is validated or planned
   bool provider_unknown = false;           // its configuration has unknown values, so it may reach another server
-  bool address_unknown = false;            // among them is more than tags and credentials
+  ProviderDoubt doubt = ProviderDoubt::None;
 };
 
 struct PlanOutput {

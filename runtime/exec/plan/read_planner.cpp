@@ -173,7 +173,7 @@ void ReadPlanner::ask_provider(TaskId id, provider::Provider& provider, const Va
       incremental_->remember({id, where, type, record, config}, with_.walk.provider_of(id), value ? &read : nullptr);
     }
     // A deferred read could replace the dependents of an earlier result, or leave a `for_each` unknown.
-    if (value && !info.in_check && with_.walk.has_unknown_address(with_.walk.provider_of(id)) &&
+    if (value && !info.in_check && with_.walk.doubt_about(with_.walk.provider_of(id)) == ProviderDoubt::Server &&
         differs_in(recorded_data(where, type).value_or(Value()), *value, {}))
       with_.diags.emit(info.range, diag::ReadInDoubt, where.to_string()).address(where.to_string());
     if (value || fallback) return finish_data(id, value ? *value : *fallback);

@@ -103,6 +103,9 @@ Step<> ResourcePlanner::ask_provider(ManagedInstance instance, provider::Provide
   const auto output = std::make_shared<PlanOutput>();
   const auto work = traced(instance.address, "plan", [provider, input, output, shared] {
     *output = plan_and_share(*provider, *input, shared);
+    // Unknown credentials are too weak a sign of another server to refuse a change for.
+    if (input->doubt == ProviderDoubt::Account && !doubt_about_change(input->schema->block, *output).empty())
+      *output = PlanOutput(*output->of_answer);
     return !output->failed;
   });
   std::function<void()> done = [this, instance, output, refresh] {
@@ -150,14 +153,16 @@ Step<> ResourcePlanner::report_doubtful_refresh(const ManagedInstance& instance,
     return with_.diags.emit(instance.info.range, row, name, arguments...).address(name);
   };
   const RefreshOutput& read = (answer.of_answer ? *answer.of_answer : answer).refreshed;
+  const ProviderDoubt doubt = with_.walk.doubt_about(with_.walk.provider_of(instance.task));
   if (answer.refresh_ignored) {
     report(diag::RefreshIgnored);
-  } else if (const std::string doubt = doubt_about_change(instance.type.block, answer); !doubt.empty()) {
-    report(diag::ChangeInDoubt, doubt);
+  } else if (const std::string dispute = doubt_about_change(instance.type.block, answer); !dispute.empty()) {
+    report(diag::ChangeInDoubt, dispute);
     return Halt::Failed;
-  } else if (!answer.import.empty() && with_.walk.has_unknown_address(with_.walk.provider_of(instance.task))) {
+  } else if (!answer.import.empty() && doubt == ProviderDoubt::Server) {
     report(diag::ReadInDoubt);
-  } else if (!read.current.is_null() && !same_but_for_unset(read.recorded, read.current)) {
+  } else if (doubt != ProviderDoubt::None && !read.current.is_null() &&
+             !same_but_for_unset(read.recorded, read.current)) {
     report(diag::RefreshInDoubt, answer.of_answer ? "the plan uses the state" : "the plan uses that answer");
   }
   return {};

@@ -19,11 +19,48 @@ namespace pravo::runtime {
 
 namespace {
 
+bool ends_with_any(std::string_view name, std::initializer_list<std::string_view> ends) {
+  return std::ranges::any_of(ends, [&](std::string_view end) { return name.ends_with(end); });
+}
+
+bool names_login(std::string_view argument) {
+  return names_provider_credential(argument) || argument.ends_with("_key");
+}
+
 // These differ between two jobs that reach the same objects.
 bool varies_between_runs(std::string_view argument) {
-  return names_provider_credential(argument) ||
-         std::ranges::any_of(std::array{"tags", "labels", "session_name", "_key"},
-                             [&](const char* end) { return argument.ends_with(end); });
+  return names_login(argument) || ends_with_any(argument, {"tags", "labels", "session_name"});
+}
+
+// `name` is in capitals.
+bool names_place(llvm::StringRef name) {
+  constexpr std::array kWords = {
+      "ACCOUNT", "ADDR", "CONFIG_PATH", "CTX",    "DATABASE", "DATACENTER",   "ENDPOINT", "HOST", "NAMESPACE", "ORG",
+      "OWNER",   "PORT", "PROJECT",     "REGION", "SERVER",   "SUBSCRIPTION", "TENANT",   "URL",  "ZONE"};
+  return std::ranges::any_of(kWords, [&](const char* word) { return name.contains(word); });
+}
+
+// Any text may be an address, unless its name says otherwise. A number or a flag is a limit or a switch, unless it is
+// named like `port` or `org_id`.
+bool can_select_server(std::string_view name, Type type) {
+  if (type == Type::number() || type == Type::boolean())
+    return names_place(llvm::StringRef(name).upper()) || ends_with_any(name, {"id", "db"});
+  return !varies_between_runs(name) && !name.starts_with("ca_") &&
+         !ends_with_any(name,
+                        {"timeout", "interval", "ttl", "retry_mode", "user_agent", "token_name", "ca_certificate"});
+}
+
+ProviderDoubt doubt_of(const Value& config) {
+  ProviderDoubt doubt = ProviderDoubt::None;
+  config.walk([&](std::span<const PathStep> path, const Value& part) {
+    const std::string_view name = path.empty() ? "" : path.back().name.view();
+    if (names_login(name) && !name.starts_with("ca_") && !part.is_wholly_known())
+      doubt = std::max(doubt, ProviderDoubt::Account);
+    if (!name.empty() && !can_select_server(name, part.type())) return false;
+    if (part.is_unknown()) doubt = ProviderDoubt::Server;
+    return true;
+  });
+  return doubt;
 }
 
 // A URL may have a password before its host, or a token in its query.
@@ -48,14 +85,10 @@ std::string locating_settings(const SchemaBlock& schema, const Value& config) {
 
 // `provider` is its address.
 std::string locating_variables(std::string_view provider, const Environment& environment) {
-  constexpr std::array kWords = {
-      "ACCOUNT", "ADDR", "CONFIG_PATH", "CTX",    "DATABASE", "DATACENTER",   "ENDPOINT", "HOST", "NAMESPACE", "ORG",
-      "OWNER",   "PORT", "PROJECT",     "REGION", "SERVER",   "SUBSCRIPTION", "TENANT",   "URL",  "ZONE"};
   std::set<std::string> found;
   for (const std::string_view entry : environment.entries()) {
     const llvm::StringRef name = variable_name(entry);
-    if (has_provider_prefix(name, provider) && !varies_between_runs(name.lower()) &&
-        std::ranges::any_of(kWords, [&](const char* word) { return name.contains(word); }))
+    if (has_provider_prefix(name, provider) && !varies_between_runs(name.lower()) && names_place(name))
       found.insert(fmt::format("\n{}{}", name.str(), without_url_secrets(entry.substr(name.size()))));
   }
   return fmt::format("{}", fmt::join(found, ""));
@@ -78,15 +111,16 @@ std::optional<size_t> hash_of_server(const Value& config) {
 
 void ProviderPlaces::configured(ConfigIndex index, const SchemaBlock& schema, const Value& config) {
   if (const auto [entry, added] = entries_.try_emplace(index); added) {
-    config.walk([&](std::span<const PathStep> path, const Value& part) {
-      if (!path.empty() && varies_between_runs(path.back().name.view())) return false;
-      if (part.is_unknown()) unknown_addresses_.insert(index);
-      return true;
-    });
+    entry->second.doubt = doubt_of(config);
     entry->second.settings = locating_settings(schema, config);
     entry->second.has_account = context_.test == nullptr && config.is_wholly_known() &&
                                 tells_account(context_.order->configs[index].address, config);
   }
+}
+
+ProviderDoubt ProviderPlaces::doubt_about(ConfigIndex index) const {
+  const auto entry = entries_.find(index);
+  return entry == entries_.end() ? ProviderDoubt::None : entry->second.doubt;
 }
 
 const ProviderPlace* ProviderPlaces::await(TaskId task, ConfigIndex index, provider::Provider& provider) {

@@ -3,11 +3,11 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 
 #include "runtime/exec/core/run_context.h"
 #include "runtime/exec/core/scheduler.h"
+#include "runtime/plan/operations.h"
 #include "runtime/plan/planned_name.h"
 
 namespace pravo::runtime {
@@ -21,8 +21,7 @@ class ProviderPlaces {
   ProviderPlaces(const RunContext& context, Scheduler& scheduler) : context_(context), scheduler_(scheduler) {}
 
   void configured(ConfigIndex index, const SchemaBlock& schema, const Value& config);
-  // Whether an unknown setting may select the server, as tags do not.
-  bool has_unknown_address(ConfigIndex index) const { return unknown_addresses_.contains(index); }
+  ProviderDoubt doubt_about(ConfigIndex index) const;
   // Null: the task runs again when the provider has named its account.
   const ProviderPlace* await(TaskId task, ConfigIndex index, provider::Provider& provider);
 
@@ -30,6 +29,7 @@ class ProviderPlaces {
   struct Entry {
     std::string settings;  // empty: not known
     bool has_account = false;
+    ProviderDoubt doubt = ProviderDoubt::None;
     EventId asking = kNoEvent;
     ProviderPlace place;
   };
@@ -37,7 +37,6 @@ class ProviderPlaces {
   const RunContext& context_;
   Scheduler& scheduler_;
   std::map<ConfigIndex, Entry> entries_;
-  std::set<ConfigIndex> unknown_addresses_;
 };
 
 }  // namespace pravo::runtime

@@ -147,7 +147,7 @@ class Walk : public EffectSource, public TaskRunner, public InstanceSteps, priva
   Step<EvaluatedProvider> evaluate_provider(TaskId task, ProviderUse use);
   // Once provider_for() has evaluated it.
   bool has_unknown_config(ProviderUse use) const { return unknown_providers_.contains(use.index()); }
-  bool has_unknown_address(ConfigIndex config) const { return places_.has_unknown_address(config); }
+  ProviderDoubt doubt_about(ConfigIndex config) const { return places_.doubt_about(config); }
   // False, after an error, if it has unknown values.
   bool requires_known(ConfigIndex config, const EvaluatedProvider& evaluated);
   // A configuration with the values of a state, and unknowns for ephemeral resources. Nothing where evaluation fails.

@@ -51,7 +51,7 @@ Step<> PriorSource::locate(const ManagedInstance& instance, PlanInput& input) {
   // What a specification's new provider does not find stays in the state, for the earlier one to destroy.
   input.provider_unknown =
       !has_earlier_provider && with_.walk.has_unknown_config({with_.walk.provider_of(task), false});
-  input.address_unknown = with_.walk.has_unknown_address(with_.walk.provider_of(task));
+  input.doubt = with_.walk.doubt_about(with_.walk.provider_of(task));
   input.refresh.refresh = with_.options.refresh || must_read;
   if (!input.import.empty() || (record != nullptr && input.refresh.refresh))
     PRAVO_AWAIT(obstacles_.require_readable(task));
