@@ -23,8 +23,7 @@ InstanceChange make_change(const ResourceInfo& info, const Schema& type, const I
   change.replace_paths = answer.replace_paths;
   change.planned_private = answer.planned_private;
   change.schema_version = type.version;
-  // The mark of a value that is not stored is worth no update. An ephemeral value has none in Terraform's state, nor
-  // while its opening is postponed.
+  // The mark of a value that is not stored is worth no update.
   if (change.action == Action::NoOp && block.any_write_only &&
       without_write_only(block, before).equals_raw(without_write_only(block, change.after)))
     change.after = before;

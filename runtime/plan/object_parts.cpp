@@ -135,6 +135,12 @@ Value with_private_marks(const SchemaBlock& block, const Value& config) {
   return out.mark_with_paths(found);
 }
 
+Value with_write_only_marks(const SchemaBlock& block, const Value& object, const Value& config) {
+  auto [plain, marks] = config.unmark_with_paths();
+  std::erase_if(marks, [&](const PathMarks& m) { return !place_of(block, m.path).write_only; });
+  return with_schema_marks(block, with_sensitive_of(without_write_only(block, object), plain.mark_with_paths(marks)));
+}
+
 namespace {
 
 // Unknown, with the structure of `value` as far down as its marks differ.

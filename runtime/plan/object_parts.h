@@ -32,6 +32,9 @@ Value without_open_parts(const Value& object, const Value& config);
 // of it: what the schema calls sensitive, and write-only attributes.
 Value with_private_marks(const SchemaBlock& block, const Value& config);
 
+// An object whose write-only attributes, which are null, are sensitive where its configuration now is.
+Value with_write_only_marks(const SchemaBlock& block, const Value& object, const Value& config);
+
 // A planned object as others see it: an attribute that repeats another one and is not known yet has the parts of that
 // one, each unknown with its own marks. As a whole it would be as secret as the most secret of them.
 Value with_open_echoes(const SchemaBlock& block, Value value);

@@ -8,6 +8,7 @@
 
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/language_traits.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/builtin/terraform/tunnel_settings.h"
 #include "runtime/exec/conditions/conditions.h"
@@ -15,6 +16,17 @@
 #include "runtime/plan/object_parts.h"
 
 namespace pravo::runtime {
+
+namespace {
+
+// Unlike OpenTofu, Terraform takes no sensitivity from the schema of an ephemeral resource. The value is hidden either
+// way, but the state records the mark on a write-only argument, and each program plans an update if it disagrees.
+Value as_referenced(const Program& program, const Value& result, const Value& config) {
+  if (!traits_of(program).has_dialects || program.dialect != Dialect::Terraform) return result;
+  return with_sensitive_of(result.without_deep_marks(MarkSet::Sensitive), config);
+}
+
+}  // namespace
 
 // What StateEffects knows, and ephemeral resources: the state has none, so they are opened.
 class Ephemerals::RecordedEffects : public EffectSource {
@@ -277,7 +289,7 @@ Step<> Ephemerals::open(Instance& e) {
       return Halt::Failed;
     }
     if (!e.left && with_.context.observer != nullptr) with_.context.observer->deferred(where);
-    finish(e, not_read_yet(type->block, config));
+    finish(e, as_referenced(with_.context.program, not_read_yet(type->block, config), config));
     return {};
   }
   lifetimes_.claim(index);
@@ -363,6 +375,7 @@ void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& co
   const Value told = with_private_marks(type.block, config);
   opening->secret = r.provider_address == kBuiltinProvider ? builtin::tunnel_secrets(told, output.result)
                                                            : without_open_parts(value, told);
+  value = as_referenced(with_.context.program, value, config);
   with_.reporter.secrets().add(opening->secret);
   with_.reporter.secrets().add_notes(output.private_data);
   explicit_bzero(output.private_data.data(), output.private_data.size());
@@ -382,7 +395,7 @@ void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& co
   if (has_lease) e.opening = opening;
   lifetimes_.opened(index, has_lease);
   if (output.is_postponed)
-    finish(e, not_read_yet(type.block, config));
+    finish(e, as_referenced(with_.context.program, not_read_yet(type.block, config), config));
   else if (!good || (!e.use.recorded && !with_.steps.holds_postconditions(e.task, value)))
     fail(e);
   else

@@ -199,16 +199,22 @@ void ResourcePlanner::update_prior(const ManagedInstance& instance, const PlanOu
                                !with_.is_refresh() && answer.action == Action::NoOp);
     if (!is_unreachable) updates.note_drift(where, instance.type, *record, answer.refreshed, before);
   }
+  // Terraform plans an update if the recorded marks of write-only arguments differ from those of the configuration.
+  const bool has_marks = instance.type.block.any_write_only && answer.action == Action::NoOp && !answer.unread &&
+                         !with_.is_refresh() && !before.is_null() && instance.config.is_wholly_known();
+  const Value stored = has_marks ? with_write_only_marks(instance.type.block, before, instance.config) : before;
+  const bool is_remarked = has_marks && !stored.equals_raw(before);
   const bool is_imported = !answer.import.empty();
   if (is_imported) {
     with_.builder.set_ahead();
     updates.count_new_object();
-  } else if (record == nullptr || !updates.needs_rewrite(where, instance.type, *record, answer.refreshed)) {
+  } else if (record == nullptr ||
+             (!is_remarked && !updates.needs_rewrite(where, instance.type, *record, answer.refreshed))) {
     return;
   }
   if (before.is_null()) return updates.rewrite(where, {}, std::nullopt);
   InstanceObject now =
-      refreshed_record(is_imported ? InstanceObject() : *record, before, instance.type, answer.refreshed);
+      refreshed_record(is_imported ? InstanceObject() : *record, stored, instance.type, answer.refreshed);
   now.provider_key = with_.provider_of(instance.task).key;
   now.skip_destroy |= with_.is_refresh() && instance.info.skip_destroy;
   now.prevent_destroy |= is_imported && instance.info.prevent_destroy;
