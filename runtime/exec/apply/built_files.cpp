@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "ir/diagnostics/runtime.h"
+#include "passes/analysis/sources.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/plan/secret_flow.h"
 #include "runtime/support/digest.h"
@@ -16,6 +17,7 @@ namespace pravo::runtime {
 namespace {
 
 struct BuiltFile {
+  NodeIndex source = kNoNode;  // the block of its data source
   std::string path;
   std::string md5;
   std::vector<std::string> signs;  // its name and its digests
@@ -57,26 +59,88 @@ bool sends_file(const InstanceChange& change, const BuiltFile& file) {
   return false;
 }
 
-// Null if there is none. A command may use only the digest, so its file need not exist.
-const InstanceChange* user_of(const RunContext& context, const Plan& plan, const BuiltFile& file,
-                              bool counts_commands) {
-  const passes::DependencyGraph& graph = context.order->graph;
-  const auto user = std::ranges::find_if(plan.changes, [&](const InstanceChange& change) {
-    const NodeIndex block = declared_block(graph, change.address.resource);
-    if (change.action == Action::NoOp || !change.after.is_compound() || block == kNoNode) return false;
-    const bool runs_command = change.action != Action::Update && !graph.info(block).provisioners.empty();
-    return sends_file(change, file) || (counts_commands && runs_command && has_text_with(change.after, file.signs));
+// Whether the data source's `output_path` is among what the value is made of. What another object makes of the path,
+// such as the key of an upload, is no longer a file.
+bool gets_output_path(const Order& order, passes::ValuePart value, NodeIndex source) {
+  if (source == kNoNode) return false;
+  bool found = false;
+  passes::Slice slice(order.modules, passes::Slice::Reach::Contents);
+  slice.add(std::move(value));
+  slice.run([&](const passes::ValuePart& part) {
+    const OpKind kind = order.modules.body(part.module).inst(part.id).kind;
+    if (part.module == order.graph[source].module && part.id == order.graph.info(source).inst) {
+      const std::string_view read =
+          part.path.empty() || part.path.back().empty() ? part.whole().selected : part.path.back();
+      found = found || read.empty() || read == "output_path";
+    }
+    return !found && kind != OpKind::Resource && kind != OpKind::Data;
   });
-  return user == plan.changes.end() ? nullptr : &*user;
+  return found;
 }
 
-std::map<std::string, BuiltFile> built_files_of(const Plan& plan) {
+bool names_file(const RunContext& context, const Value& value, const BuiltFile& file) {
+  const auto normal = [&](std::string_view path) {
+    return std::filesystem::absolute(context.environment.resolve(path)).lexically_normal();
+  };
+  bool found = false;
+  value.walk([&](std::span<const PathStep>, const Value& one) {
+    found = found || (one.kind() == ValueKind::String && one.as_string().ends_with(file.signs.back()) &&
+                      normal(one.as_string()) == normal(file.path));
+    return !found;
+  });
+  return found;
+}
+
+// The evidence that a change needs a file, in ascending order.
+enum class FileUse : uint8_t {
+  None,
+  Resembles,  // a text contains its name
+  Digest,     // the object has its digest, and runs a command
+  Possible,   // the path flows into a longer text
+  SamePath,   // an argument equals the path, which a key in a bucket may do too
+  Certain,    // the path flows into an argument that still names the file
+};
+
+FileUse use_by(const RunContext& context, const InstanceChange& change, const BuiltFile& file) {
+  const Order& order = *context.order;
+  const NodeIndex block = declared_block(order.graph, change.address.resource);
+  if (change.action == Action::NoOp || !change.after.is_compound() || block == kNoNode) return FileUse::None;
+  const ResourceInfo& info = order.graph.info(block);
+  const uint32_t module = order.graph[block].module;
+  const bool runs_command = change.action != Action::Update && !info.provisioners.empty();
+  FileUse use = runs_command && has_text_with(change.after, file.signs) ? FileUse::Digest : FileUse::None;
+  if (!sends_file(change, file)) return use;
+  for (size_t i = 0; i < change.after.length(); ++i) {
+    const Value& argument = change.after.element(i);
+    if (!has_text_with(argument, {&file.signs.back(), 1})) continue;
+    const passes::ValuePart part{
+        module, order.modules.body(module).operand(info.inst, 0), {change.after.key(i).view()}};
+    const bool flows = gets_output_path(order, part, file.source);
+    if (names_file(context, argument, file))
+      use = std::max(use, flows ? FileUse::Certain : FileUse::SamePath);
+    else
+      use = std::max(use, flows && has_text_with(argument, {&file.path, 1}) ? FileUse::Possible : FileUse::Resembles);
+  }
+  return use;
+}
+
+// The change with the best evidence.
+std::pair<FileUse, const InstanceChange*> user_of(const RunContext& context, const Plan& plan, const BuiltFile& file) {
+  std::pair<FileUse, const InstanceChange*> best{FileUse::None, nullptr};
+  for (const InstanceChange& change : plan.changes)
+    if (const FileUse use = use_by(context, change, file); use > best.first) best = {use, &change};
+  return best;
+}
+
+std::map<std::string, BuiltFile> built_files_of(const RunContext& context, const Plan& plan) {
   std::map<std::string, BuiltFile> out;
   plan.prior.for_each([&](const StateResource& resource) {
     for (const StateInstance& instance : resource.instances)
       if (resource.address.mode == ResourceMode::Data && instance.current)
-        if (std::optional<BuiltFile> file = built_file(*instance.current))
+        if (std::optional<BuiltFile> file = built_file(*instance.current)) {
+          file->source = declared_block(context.order->graph, resource.address);
           out[InstanceAddress{resource.address, instance.key}.to_string()] = std::move(*file);
+        }
   });
   return out;
 }
@@ -85,21 +149,27 @@ std::map<std::string, BuiltFile> built_files_of(const Plan& plan) {
 
 std::map<std::string, std::string> used_built_files(const RunContext& context, const Plan& plan) {
   std::map<std::string, std::string> out;
-  for (const auto& [address, file] : built_files_of(plan))
-    if (user_of(context, plan, file, true) != nullptr) out[address] = file.md5;
+  for (const auto& [address, file] : built_files_of(context, plan))
+    if (user_of(context, plan, file).first != FileUse::None) out[address] = file.md5;
   return out;
 }
 
 void check_built_files(const RunContext& context, const Plan& plan, Diagnostics& diags) {
-  for (const auto& [address, file] : built_files_of(plan)) {
+  for (const auto& [address, file] : built_files_of(context, plan)) {
     FileError ignored;
     const std::optional<std::string> contents = read_file(context.environment.resolve(file.path), ignored);
     if (contents && llvm::toHex(md5(*contents), true) == file.md5) continue;
-    if (const InstanceChange* user = user_of(context, plan, file, contents.has_value()))
-      diags.emit({}, diag::FileChangedAfterPlan, fmt::format("the file that `{}` built", address))
-          .note({}, fmt::format("it {}, and `{}` uses it", contents ? "has other contents" : "is missing",
-                                user->address.to_string()))
-          .help("copy the file at its `output_path` along with the plan, or run `pravoc plan` again");
+    const auto [use, user] = user_of(context, plan, file);
+    // A command may need only the digest. An upload of other contents would succeed, so less evidence refuses it.
+    if (use < (contents ? FileUse::Digest : FileUse::Possible)) continue;
+    const bool is_refused = use >= (contents ? FileUse::SamePath : FileUse::Certain);
+    Diagnostics found;
+    found.emit({}, diag::FileChangedAfterPlan, fmt::format("the file that `{}` built", address))
+        .note({}, fmt::format("it {}, and `{}` {} it", contents ? "has other contents" : "is missing",
+                              user->address.to_string(), is_refused ? "uses" : "may use"))
+        .help("copy the file at its `output_path` along with the plan, or run `pravoc plan` again");
+    if (!is_refused) found.set_severity(Severity::Warning);
+    diags.append(std::move(found));
   }
 }
 

@@ -6,9 +6,10 @@
 
 namespace pravo::runtime {
 
-// By the address of its data source, the digest of each one that a change of the plan uses.
+// By the address of its data source, the digest of each one that a change of the plan may use.
 std::map<std::string, std::string> used_built_files(const RunContext& context, const Plan& plan);
-// Reports each one that a change of the plan uses, and that is missing or has other contents.
+// Reports each one that is missing or has other contents: as an error if a change is proved to need it, and as a
+// warning if it may.
 void check_built_files(const RunContext& context, const Plan& plan, Diagnostics& diags);
 
 }  // namespace pravo::runtime

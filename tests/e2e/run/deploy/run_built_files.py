@@ -1,0 +1,68 @@
+#!/usr/bin/env python3
+# ctest-labels: terraform
+"""A saved plan needs the archive that it has built only if the archive's path flows into one of its changes."""
+import unittest
+
+from project_case import block
+from roots import Roots, data, runs
+
+ARCHIVE = block('data "archive_file" "code"', 'type = "zip"', 'source_content = "hello"',
+                'source_content_filename = "handler"', 'output_path = "build/app.zip"')
+PATH, DIGEST = "data.archive_file.code.output_path", "data.archive_file.code.output_md5"
+MODULE = 'variable "in" {}\noutput "out" { value = var.in }\n'
+
+
+class BuiltFiles(Roots):
+    providers = ("archive",)
+
+    def verdicts(self, text):
+        """What the apply says if the archive has other contents, and if it is missing."""
+        self.fresh_directory()
+        self.write({"main.tf": ARCHIVE + text, "pass/main.tf": MODULE})
+        self.pravoc("init")
+        self.pravoc("plan", "-out=saved")
+        self.write("build/app.zip", "an older one")
+        found = [self.verdict()]
+        self.remove("build/app.zip")
+        return found + [self.verdict()]
+
+    def verdict(self):
+        done = self.pravoc("apply", "saved", code=None)
+        self.assertEqual(done.returncode == 0, bool(self.state()["resources"]), done)
+        (self.path / "terraform.tfstate").unlink(missing_ok=True)
+        if "[file-changed-after-plan]" not in done.stderr:
+            self.assertEqual(done.returncode, 0, done)
+            return "silent"
+        return "refused" if done.returncode else "warned"
+
+    def test_a_path_that_flows_into_a_change(self):
+        for declarations, value in [
+                ("", PATH), ("", f"abspath({PATH})"), ("", f"{{ code = [{PATH}] }}"),
+                (f"locals {{ file = true ? {PATH} : null }}\n", "local.file"),
+                (block('module "m"', 'source = "./pass"', "in = data.archive_file.code"), "module.m.out.output_path")]:
+            self.assertEqual(self.verdicts(declarations + data("a", f"input = {value}")), ["refused"] * 2, value)
+
+    def test_a_key_that_resembles_the_path(self):
+        for key in ('"releases/app.zip"', '"app.zip"', f"basename({PATH})"):
+            self.assertEqual(self.verdicts(data("a", f"input = {{ key = {key}, hash = {DIGEST} }}")), ["silent"] * 2, key)
+
+    def test_an_archive_that_is_uploaded_already(self):
+        upload = data("object", f'input = {{ key = "releases/app.zip", source = {PATH} }}')
+        self.write(ARCHIVE + upload)
+        self.pravoc("init")
+        self.apply()
+        self.write("function.tf", data("function", "input = terraform_data.object.input.key"))
+        self.pravoc("plan", "-out=saved")
+        self.remove("build/app.zip")
+        self.assertNotIn("warning", self.says("apply saved", "1 added"))
+
+    def test_a_literal_that_equals_the_path(self):
+        self.assertEqual(self.verdicts(data("a", f'input = ["./build/app.zip", {DIGEST}]')), ["refused", "warned"])
+
+    def test_a_command(self):
+        self.assertEqual(self.verdicts(data("a", f'input = "unzip ${{{PATH}}}"')), ["warned"] * 2)
+        self.assertEqual(self.verdicts(data("a", f"triggers_replace = {DIGEST}", runs("true"))), ["warned", "silent"])
+
+
+if __name__ == "__main__":
+    unittest.main()
