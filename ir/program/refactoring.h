@@ -32,7 +32,7 @@ struct ImportTarget {
   std::string to;            // instance keys that are computed are `*`
   InstId expand;             // expand.for_each; invalid: a single import
   std::vector<InstId> keys;  // the computed ones, in the order of the address
-  // The `provider` argument, of what has no configuration yet; empty: the one that the type implies.
+  // Of what has no configuration yet: that of the `provider` argument, or else of the prefix of the type.
   std::string provider_address;
   std::string provider;  // as written: `aws.west`
   InstId provider_key;   // use provider_key; invalid: none is written

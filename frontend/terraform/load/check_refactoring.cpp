@@ -39,13 +39,7 @@ class RefactoringCheck {
     bool in_root = false;
   };
 
-  std::optional<Target> target(Expr expr) {
-    if (!expr) return std::nullopt;
-    auto reference = as_reference(sources_, expr, true);
-    if (!reference) return std::nullopt;
-    TargetFault fault;
-    return parse_target(*reference, &fault);
-  }
+  std::optional<Target> target(Expr expr) { return target_of(sources_, expr); }
 
   const ModuleCall* find_call(uint32_t module, NameId name) {
     auto& index = calls_[module];

@@ -150,4 +150,10 @@ std::string Target::text() const {
   return out;
 }
 
+std::optional<Target> target_of(const SourceManager& sources, Expr expr) {
+  const std::optional<Reference> reference = expr ? as_reference(sources, expr, /*computed=*/true) : std::nullopt;
+  TargetFault fault;
+  return reference ? parse_target(*reference, &fault) : std::nullopt;
+}
+
 }  // namespace pravo::load

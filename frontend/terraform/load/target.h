@@ -33,5 +33,7 @@ struct TargetFault {
 
 // Reads an address; a fault where the reference is none.
 std::optional<Target> parse_target(const Reference& reference, TargetFault* fault);
+// The same for an argument whose faults the loader has reported. Keys may be computed.
+std::optional<Target> target_of(const SourceManager& sources, Expr expr);
 
 }  // namespace pravo::load

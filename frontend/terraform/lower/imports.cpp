@@ -7,20 +7,14 @@ namespace pravo::lower {
 
 // The address that an argument says, as text. The loader has reported what is none.
 std::optional<std::string> BodyLowering::object_address(load::Expr expr) const {
-  if (!expr) return std::nullopt;
-  auto reference = load::as_reference(shared_.sources, expr, /*computed=*/true);
-  if (!reference) return std::nullopt;
-  load::TargetFault fault;
-  auto target = load::parse_target(*reference, &fault);
+  const std::optional<load::Target> target = load::target_of(shared_.sources, expr);
   if (!target) return std::nullopt;
   return target->text();
 }
 
 // The resource of this module that an import is for; invalid where there is none.
 InstId BodyLowering::imported_resource(load::Expr to) const {
-  auto reference = to ? load::as_reference(shared_.sources, to, /*computed=*/true) : std::nullopt;
-  load::TargetFault fault;
-  auto target = reference ? load::parse_target(*reference, &fault) : std::nullopt;
+  const std::optional<load::Target> target = load::target_of(shared_.sources, to);
   if (!target || !target->resource || !target->modules.empty()) return {};
   auto index =
       declarations_.resource(target->mode, shared_.names.find(target->type), shared_.names.find(target->name.name));
@@ -38,6 +32,8 @@ void BodyLowering::lower_imports() {
     if (import.provider) {
       target.provider_address = provider_address(import.provider->local_name.id);
       target.provider = text(import.provider->range);
+    } else if (const std::optional<load::Target> to = load::target_of(shared_.sources, import.to)) {
+      target.provider_address = provider_address(name(to->type.substr(0, to->type.find('_'))));
     }
     Context context;
     if (import.for_each) {

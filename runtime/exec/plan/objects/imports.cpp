@@ -12,7 +12,6 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/import_use.h"
-#include "ir/schema/builtin_schemas.h"
 #include "runtime/plan/import_address.h"
 #include "runtime/show/generated_config.h"
 #include "runtime/state/object_id.h"
@@ -24,13 +23,6 @@ namespace {
 
 std::string address_prefix_of(const ModuleInstance& module) {
   return module.path->is_root() ? "" : fmt::format("{}.", module.path->text());
-}
-
-// The provider that a resource type belongs to where nothing says another one.
-std::string implied_provider(std::string_view type, Dialect dialect) {
-  std::string name(type.substr(0, type.find('_')));
-  return name == "terraform" ? std::string(kBuiltinProvider)
-                             : fmt::format("{}/hashicorp/{}", default_registry(dialect), name);
 }
 
 // What is wrong with the identity of an import, whatever its schema; empty: nothing.
@@ -283,9 +275,7 @@ void Imports::report_undeclared(SourceRange range, const InstanceAddress& target
 Step<> Imports::run_generation(const Generation& generation, TaskId task) {
   const ImportTarget& info = *generation.import->target;
   const InstanceAddress& target = generation.target;
-  std::string name = info.provider_address;
-  if (name.empty()) name = implied_provider(target.resource.type, with_.context.program.dialect);
-  name = fmt::format("provider[\"{}\"]", name);
+  std::string name = fmt::format("provider[\"{}\"]", info.provider_address);
   if (size_t dot = info.provider.find('.'); dot != std::string::npos) name += info.provider.substr(dot);
   const ConfigIndex config = with_.configs.find(name);
   if (config == kNoConfig) {
