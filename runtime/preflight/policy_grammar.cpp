@@ -74,7 +74,7 @@ class PolicyGrammar {
                          "Resource", "Sid"}))
       return;
     if (statement.find("Effect") == nullptr) add(name + " has no `Effect`");
-    if (const auto effect = known_text(statement.find("Effect")); effect && effect != "Allow" && effect != "Deny")
+    if (const auto effect = known_text(statement.find("Effect")); effect && !is_effect(*effect))
       add("`Effect` must be `Allow` or `Deny`, not " + quoted(*effect));
     check_presence(statement, name, "Action", true);
     check_presence(statement, name, "Resource", use_ != PolicyUse::Trust);
@@ -86,6 +86,12 @@ class PolicyGrammar {
     if (use_ != PolicyUse::Resource) check_id(known_text(statement.find("Sid")).value_or(""));
     if (const Value* condition = statement.find("Condition"); condition != nullptr && is_json_object(*condition))
       for (size_t i = 0; i < condition->length(); ++i) check_operator(condition->key(i).view());
+  }
+
+  // AWS accepts `allow` in a trust policy. Only for identity policies is the opposite established.
+  bool is_effect(llvm::StringRef text) const {
+    if (use_ == PolicyUse::Identity) return text == "Allow" || text == "Deny";
+    return text.equals_insensitive("allow") || text.equals_insensitive("deny");
   }
 
   void check_presence(const Value& statement, const std::string& name, const std::string& element, bool is_required) {
@@ -123,7 +129,8 @@ class PolicyGrammar {
   void check_id(std::string_view id) {
     if (!std::ranges::all_of(id, llvm::isAlnum))
       add(fmt::format("the `Sid` {} may have only letters and digits", quoted(id)));
-    if (!id.empty() && !ids_.insert(id).second) add(fmt::format("the `Sid` {} is repeated", quoted(id)));
+    if (use_ == PolicyUse::Identity && !id.empty() && !ids_.insert(id).second)
+      add(fmt::format("the `Sid` {} is repeated", quoted(id)));
   }
 
   void check_operator(std::string_view name) {

@@ -61,6 +61,18 @@ class Policies(ProjectCase):
             except iam.exceptions.MalformedPolicyDocumentException:
                 self.assertIn(f"{i}.tf", reported, text)
 
+    def test_a_claim_holds_for_its_kind_of_policy(self):
+        kinds = {"aws_iam_policy": ("policy", {"Resource": "*"}),
+                 "aws_iam_role": ("assume_role_policy", {"Principal": "*"}),
+                 "aws_s3_bucket_policy": ('bucket = "b"\n  policy', {"Principal": "*", "Resource": "arn:aws:s3:::b"})}
+        for fault, refused in [({"Effect": "allow"}, {"aws_iam_policy"}), ({"Sid": "Same"}, {"aws_iam_policy"}),
+                               ({"Sid": "a_b"}, {"aws_iam_policy", "aws_iam_role"}), ({"Effect": "Permit"}, set(kinds))]:
+            for kind, (argument, elements) in kinds.items():
+                document = json.dumps({"Statement": [{"Effect": "Allow", "Action": "*"} | elements | fault] * 2})
+                self.write(f"{kind}.tf", block(f'resource "{kind}" "p"', f"{argument} = jsonencode({document})"))
+            self.assertEqual({d["range"]["filename"][:-3] for d in self.json("check", "-json")["diagnostics"]
+                              if d["code"] == "apply-would-fail"}, refused, fault)
+
     def test_a_partly_unknown_document(self):
         self.environment |= {"AWS_ENDPOINT_URL": self.enterContext(Server()).url, "AWS_REGION": "eu-west-1",
                              "AWS_ACCESS_KEY_ID": "test", "AWS_SECRET_ACCESS_KEY": "test"}
