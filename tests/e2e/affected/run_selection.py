@@ -59,11 +59,11 @@ class Patterns(Selection):
         self.estate.write("dns/main.tf", MODULE + backend("local"))
         self.app("apply -environment=pr-7", "`../dns (pr-7)` have the same state", code=1)
 
-    def test_too_many_names_are_refused(self):
+    def test_more_than_a_thousand_names(self):
         self.estate.write({"app/main.tf": EMPTY, "pravoc.hcl": block(
-            'roots "*"', 'environments = [for p in setproduct(range(300), range(300)) : join("-", p)]')})
-        for command in ("check", "plan", "plan ./..."):
-            self.app(command, "90000 names, and the limit is 1000", code=1)
+            'roots "*"', 'environments = [for p in setproduct(range(40), range(40)) : join("-", p)]',
+            "workspace = environment")})
+        self.app("plan -environment=39-39", "the selected workspace `39-39`")
 
 
 class Workspaces(Selection):

@@ -22,9 +22,6 @@ namespace pravo::driver {
 
 namespace {
 
-// Of one root. `DIR/...` plans each of them.
-constexpr size_t kMaxEnvironments = 1000;
-
 bool is_environment_pattern(const std::string& name) { return name.find('*') != std::string::npos; }
 
 std::string sample_name(std::string pattern, char digit) {
@@ -46,10 +43,6 @@ struct RootsEvaluator {
     if (listed.empty())
       refuse("environments", fmt::format("is empty for `{}`; make it null, or add the root to `exclude`",
                                          relative_path(top, directory)));
-    if (out.size() + listed.size() > kMaxEnvironments)
-      return refuse("environments",
-                    fmt::format("gives a root {} names, and the limit is {}; a pattern such as \"pr-*\" counts as one",
-                                out.size() + listed.size(), kMaxEnvironments));
     for (const std::string& name : listed) {
       if (!is_workspace_name(sample_name(name, '1')))
         return refuse("environments", fmt::format("cannot have the name `{}`", printable(name)));
