@@ -147,16 +147,13 @@ foreach(runner IN LISTS runners)
   endif()
   # A misspelt tier would make it a core test.
   set(unknown ${note_labels})
-  list(REMOVE_ITEM unknown core terraform services soak serial golden aws differential limits oracle)
+  list(REMOVE_ITEM unknown core terraform services soak seeded golden aws differential limits oracle)
   if(unknown)
     message(FATAL_ERROR "tests/${path}: unknown label: ${unknown}")
   endif()
   list(APPEND note_labels ${folders})
   pravo_test(${name} "${note_labels}" ${note_timeout} "${interpreter}" "${runner}")
   set_property(TEST ${name} PROPERTY COST ${note_cost})
-  if("serial" IN_LIST note_labels)
-    set_property(TEST ${name} PROPERTY RUN_SERIAL TRUE)
-  endif()
 endforeach()
 
 # Checks of the sources themselves.

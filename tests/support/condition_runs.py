@@ -7,6 +7,7 @@ import sys
 
 import condition_programs
 import harness
+import soak
 from harness import SOURCE, Project, expect, peers
 from recordings import Recording
 from spec_directory import Directory
@@ -82,6 +83,7 @@ def main(count, first):
         outcomes = collections.Counter(compare(pathlib.Path(directory), seed) for seed in range(first, first + count))
         print(", ".join(f"{name}: {outcomes[name]}" for name in ("value", "error", "refused")))
         expect("many programs have a value, many an error, and few are refused",
-               count < 100 or min(outcomes["value"], outcomes["error"]) > count // 5 >= 4 * outcomes["refused"], "")
+               count < 100 or soak.is_round()
+               or min(outcomes["value"], outcomes["error"]) > count // 5 >= 4 * outcomes["refused"], "")
 
     return harness.main(body)

@@ -16,6 +16,7 @@ from invariants import hold
 from workspace import Violation, Workspace
 
 import peers
+import soak
 
 
 def actions(changes):
@@ -153,15 +154,16 @@ def run_history(options, history_type, seed):
     return history.counts, None
 
 
-def main(count, history_type, terraform=None, regressions=()):
+def main(count, history_type, terraform=None, regressions=(), first=0):
     """`regressions` are further seeds, which once found a bug with --plain."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--first", type=int, default=0, help="the first seed")
+    parser.add_argument("--first", type=int, default=first, help="the first seed")
     parser.add_argument("--count", type=int, default=count)
     parser.add_argument("--schedule", type=int, default=0, help="selects other orders of provider replies")
     parser.add_argument("--plain", action="store_true", help="only flat resources and the simplest expressions")
     parser.add_argument("--time-limit", type=float, default=Workspace.time_limit, help="seconds for each command")
-    parser.add_argument("--jobs", type=int, default=os.cpu_count() + 1, help="the provider sleeps part of the time")
+    # The provider sleeps part of the time. Beside a round of a soak, other rounds use the other processors.
+    parser.add_argument("--jobs", type=int, default=2 if soak.is_round() else os.cpu_count() + 1)
     parser.add_argument("--pravoc", default=os.environ.get("PRAVOC" if terraform else "PRAVOC_WITH_TEST_PROVIDER"))
     parser.add_argument("--terraform", default=terraform, type=peers.program, help="the program to take turns with")
     parser.add_argument("--keep", metavar="DIR", help="copy the directory there after each step")

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-# ctest-labels: soak serial
-# ctest-timeout: 3600
-"""1,000 random histories with killed applies."""
+# ctest-labels: soak seeded
+"""Many random histories with killed applies."""
 import histories
 import killed_histories
+import soak
 
 if __name__ == "__main__":
-    raise SystemExit(histories.main(count=1000, history_type=killed_histories.History))
+    raise SystemExit(histories.main(**soak.cases(8), history_type=killed_histories.History))

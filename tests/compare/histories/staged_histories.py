@@ -209,9 +209,9 @@ def previewed(seed, base, peer):
             graph.edit()
 
 
-def main(count, with_terraform):
+def main(count, with_terraform, first=0):
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--first", type=int, default=0)
+    parser.add_argument("--first", type=int, default=first)
     parser.add_argument("--count", type=int, default=count)
     parser.add_argument("--with-terraform", type=int, default=with_terraform,
                         help="how many of them; in the others, pravoc makes the `-target` runs")

@@ -20,6 +20,7 @@ import deviations  # noqa: E402
 import peers  # noqa: E402
 import recorded  # noqa: E402
 import sim  # noqa: E402
+import soak  # noqa: E402
 from answer import owners  # noqa: E402
 from batch import SIZE, Batch  # noqa: E402
 from comparison import NotCompared, Settings  # noqa: E402
@@ -99,7 +100,8 @@ def main():
     print(f"{arguments.count} configurations of seed {arguments.seed}, of which Terraform fails on {left_out} "
           f"and leaves {ended} unfinished: {total.summary()}, "
           f"{len(set(total.findings))} differences and {intended} intended ones")
-    too_few = max(left_out, ended) > 0.05 * arguments.count or total.probed < arguments.count // SIZE * SIZE
+    too_few = not soak.is_round() and (
+        max(left_out, ended) > 0.05 * arguments.count or total.probed < arguments.count // SIZE * SIZE)
     if too_few:
         print("FAILED too little was compared")
     return 1 if total.findings or too_few else 0

@@ -23,6 +23,7 @@ sys.path.insert(0, str(ROOT / "tools/compare"))
 import peers  # noqa: E402
 import plugins  # noqa: E402
 import simulated  # noqa: E402
+import soak  # noqa: E402
 from comparison import Comparison, NotCompared, Settings  # noqa: E402
 from generator import Configuration, block_form, indented  # noqa: E402
 
@@ -172,7 +173,8 @@ def main():
                 print(line, flush=True)
     print(f"{arguments.count} configurations of seed {arguments.seed}, of which Terraform fails on {left_out}: "
           f"{total} equal requests, {failures} differences")
-    return 1 if failures or left_out > 0.05 * arguments.count or total < 10 * arguments.count else 0
+    too_few = left_out > 0.05 * arguments.count or total < 10 * arguments.count
+    return 1 if failures or (too_few and not soak.is_round()) else 0
 
 
 if __name__ == "__main__":

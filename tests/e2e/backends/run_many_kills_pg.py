@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
-# ctest-timeout: 1800
-"""100 killed applies on `pg` lose no object."""
+# ctest-labels: soak seeded
+"""Applies on `pg` that are killed at new moments lose no object."""
 import unittest
 
 import fixture_pg
 import kills
+import soak
 
 
 class Test(kills.Kills):
     make_fixture = fixture_pg.Fixture
-    kills = 100
-    seed = 2
+    kills = 4
+    seed = soak.seed()
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`tools/dev fuzz` finds seeds for each fuzzer. CI runs no fuzzer, so it would not notice that their sources moved."""
+"""`tools/dev fuzz` finds seeds for each fuzzer. Only the long workflow would notice that their sources moved."""
 import sys
 import unittest
 

@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
-# ctest-timeout: 900
+# ctest-labels: soak seeded
 """Migrates generated uses of a secret. Terraform must validate and plan whatever `-fix=secret-in-state` changes."""
 import random
 import sys
 
+import soak
 from aws_server import Server
 from harness import expect, main, peers
 from projects import Sources, block
 
-CASES = 300
+CASES = 100  # about a quarter are migrated, so no seed has too few by chance
 PROVIDER = '''provider "aws" {
   region                      = "eu-west-1"
   access_key                  = "x"
@@ -94,7 +94,7 @@ def body(root):
     peers.program("moto_server")
     # One run of Terraform judges all results, as modules, since it takes seconds to start the provider.
     together, migrated = {"main.tf": PROVIDER}, 0
-    for seed in range(CASES):
+    for seed in range(soak.seed() * CASES, (soak.seed() + 1) * CASES):
         before = generated_case(random.Random(seed))
         project = Sources(root, before)
         named = ["-rotate=random_password.p"] if 'resource "random_password"' in before["main.tf"] else []

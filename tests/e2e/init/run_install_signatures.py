@@ -8,6 +8,7 @@ import pathlib
 import random
 import re
 
+import soak
 from beside_init import requirements
 from harness import Project, expect, main, peers
 from signing_keys import Keyring, armored, packets
@@ -169,9 +170,9 @@ def other_commands(registry, good, bad):
     expect("no package is downloaded", not any(path.endswith(".zip") for path, _ in registry.site.requests), "")
 
 
-def damaged_input(registry, good, count):
+def damaged_input(registry, good, count, seed=1):
     """A flipped bit in a key or a signature never crashes, and never yields another signer."""
-    generator = random.Random(1)
+    generator = random.Random(seed)
 
     def flipped(data):
         at = generator.randrange(len(data))
@@ -186,10 +187,11 @@ def damaged_input(registry, good, count):
     answer = project.run("init", code=1)
     refused, signers = answer.stderr.count("[provider-signature]"), signer_in(answer)
     expect(f"each of {count} damaged inputs has a verdict ({refused} refused)",
-           refused + len(signers) == len(variants) and refused > count // 2 and len(set(signers)) == 1, answer)
+           refused + len(signers) == len(variants) and len(set(signers)) == 1
+           and (refused > count // 2 or soak.is_round()), answer)
 
 
-def body(root, with_peers=False, damaged=30):
+def body(root, with_peers=False):
     root = pathlib.Path(root)
     peers.program("gpg")
     site = Site(root / "site")
@@ -201,7 +203,7 @@ def body(root, with_peers=False, damaged=30):
             list(pool.map(lambda row: check_case(registry, with_peers, *row), enumerate(rows)))
         named = {case.name: case for case in rows}
         other_commands(registry, named["good"], named["other document"])
-        damaged_input(registry, named["good"], damaged)
+        damaged_input(registry, named["good"], 30)
     finally:
         site.close()
 

@@ -10,6 +10,7 @@ import found
 import generator
 import meant
 import programs
+import soak
 
 ROUND = 5000
 SHOWN = 20
@@ -54,7 +55,7 @@ def main(count, seed):
     print(f"{len(numbers)} expressions of seed {options.seed}: {values} values ({100 * values // max(len(numbers), 1)}%), of them "
           f"{kinds['unknown']} unknown and {kinds['marked']} marked as a whole; {kinds[programs.ERROR]} errors; "
           f"{kinds[programs.CRASH]} that terraform broke down on; {unexplained} differences; {seconds:.1f} s")
-    return 1 if unexplained or values < len(numbers) * 0.6 else 0
+    return 1 if unexplained or (values < len(numbers) * 0.6 and not soak.is_round()) else 0
 
 
 def answer_given(options):

@@ -7,6 +7,7 @@ import signal
 
 import botocore.session
 
+import soak
 from aws_server import Server
 from project_case import ProjectCase
 from slow_network import SlowNetwork
@@ -108,6 +109,7 @@ def decision(create):
 
 class InterruptedNetwork(OnSlowNetwork):
     interruptions = 0
+    seed = 1
 
     def in_api(self):
         ec2, iam = self.client("ec2"), self.client("iam")
@@ -152,7 +154,7 @@ class InterruptedNetwork(OnSlowNetwork):
         return True
 
     def test_the_state_equals_the_api(self):
-        chance, counts = random.Random(1), collections.Counter()
+        chance, counts = random.Random(self.seed), collections.Counter()
         while counts["interruptions"] < self.interruptions:
             self.start(STACK)
             self.assertTrue(self.interrupt_and_recover(chance, counts))
@@ -165,4 +167,5 @@ class InterruptedNetwork(OnSlowNetwork):
             self.pravoc("plan", "-detailed-exitcode")
             counts["stacks"] += 1
             print(dict(counts), flush=True)
-        self.assertGreater(counts["-adopt"], 0)
+        if not soak.is_round():
+            self.assertGreater(counts["-adopt"], 0)

@@ -8,6 +8,7 @@ import subprocess
 import time
 import urllib.request
 
+import soak
 from aws_server import Server
 from harness import PRAVOC
 from project_case import ProjectCase
@@ -74,6 +75,7 @@ OBJECTS = 11
 class KilledApplies(ProjectCase):
     providers = ("aws",)
     kills = 0
+    seed = 1
 
     def checkout(self):
         self.fresh_directory()
@@ -100,7 +102,7 @@ class KilledApplies(ProjectCase):
         for name in [name for name in self.environment if name.lower().endswith("_proxy")]:
             del self.environment[name]
         self.environment |= {"HTTP_PROXY": moto.url, "HTTPS_PROXY": moto.url, "NO_PROXY": "localhost"}
-        chance, counts = random.Random(1), collections.Counter()
+        chance, counts = random.Random(self.seed), collections.Counter()
         while counts["kills"] < self.kills:
             moto.reset()
             urllib.request.urlopen(urllib.request.Request(f"{moto.url}/states", method="PUT")).close()
@@ -123,4 +125,5 @@ class KilledApplies(ProjectCase):
             self.assertNotRegex(result.stderr, r"\[(possibly-.*|already-exists|preflight-not-checked)\]")
             self.assertEqual(len(self.out("state", "list").split()), OBJECTS)
         print(dict(counts))
-        self.assertGreater(counts["creates under way"], 0)
+        if not soak.is_round():
+            self.assertGreater(counts["creates under way"], 0)

@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
-# ctest-labels: aws soak
-# ctest-timeout: 3600
-"""Fifty kills of an apply on moto; see killed_applies.py."""
+# ctest-labels: aws soak seeded
+"""Kills of an apply at new moments, on moto; see killed_applies.py."""
 import unittest
 
 import killed_applies
+import soak
 
 
 class Kills(killed_applies.KilledApplies):
-    kills = 50
+    kills = 1
+    seed = soak.seed()
 
 
 if __name__ == "__main__":

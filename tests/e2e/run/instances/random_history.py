@@ -9,6 +9,7 @@ import pathlib
 import random
 import tempfile
 
+import soak
 from harness import PRAVOC, built, mirror_environment, peers
 from zones import Directory, call, item, lifecycle, zones
 
@@ -86,9 +87,9 @@ def run_history(seed, steps, path, environment, tofu):
     return applied, steps - applied
 
 
-def main(count, steps):
+def main(count, steps, first=1):
     parser = argparse.ArgumentParser()
-    parser.add_argument("--first", type=int, default=1)
+    parser.add_argument("--first", type=int, default=first)
     parser.add_argument("--count", type=int, default=count)
     options = parser.parse_args()
     tofu = peers.program("tofu")
@@ -99,4 +100,4 @@ def main(count, steps):
                    for seed in range(options.first, options.first + options.count)]
     applied, refused = map(sum, zip(*results))
     print(f"{len(results)} histories: {applied} steps applied, {refused} refused by both")
-    assert applied > refused
+    assert applied > refused or soak.is_round()

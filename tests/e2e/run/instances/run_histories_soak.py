@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-# ctest-labels: soak
-# ctest-timeout: 3600
+# ctest-labels: soak seeded
 """Many random histories; see random_history.py."""
+import soak
 from random_history import main
 
 if __name__ == "__main__":
-    main(count=100, steps=6)
+    main(**soak.cases(1), steps=6)

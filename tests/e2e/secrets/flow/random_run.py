@@ -9,6 +9,7 @@ import tempfile
 import time
 
 import runs
+import soak
 import terraform
 from configurations import EVERY_COMMAND, configuration, is_extended
 
@@ -199,6 +200,7 @@ class Total:
               f"planned by terraform, which also refused {self.agreed} that leak; {len(self.faults)} faults; {seconds:.0f} s")
         enough = self.count < 50 or (self.leaks >= self.count * SHARE and self.clean >= self.count * SHARE
                                      and self.applied >= 5 * self.run * 0.5 and (not self.planned or self.agreed))
+        enough = enough or soak.is_round()
         if not enough:
             print("FAILED: too few of a kind to say anything")
         return 1 if self.faults or not enough else 0

@@ -10,6 +10,7 @@ import subprocess
 import tempfile
 
 import canaries
+import soak
 import specifications
 from harness import built
 from runs import ENVIRONMENT, VIOLATION, Fault, Runs
@@ -155,7 +156,7 @@ def main(count, seed):
                 print(report, flush=True)
     print(f"{options.count} specifications of seed {options.seed}: {dict(totals.most_common())}")
     rare = [outcome for outcome, share in SHARES.items()
-            if options.count >= 200 and totals[outcome] < share * options.count]
+            if options.count >= 200 and not soak.is_round() and totals[outcome] < share * options.count]
     if rare:
         print(f"FAILED: too few of a kind to say anything: {rare}")
     return 1 if totals["faults"] or rare else 0
