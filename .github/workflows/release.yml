@@ -9,6 +9,10 @@ permissions:
   contents: read
 
 jobs:
+  # A local path is read from the commit that is released, and checks that commit out.
+  tests:
+    uses: ./.github/workflows/long.yml
+
   package:
     runs-on: ubuntu-latest
     timeout-minutes: 120
@@ -41,7 +45,7 @@ jobs:
   # Apart from the build, so that no downloaded package runs with the right to write.
   attach:
     if: github.ref_type == 'tag'
-    needs: package
+    needs: [package, tests]
     runs-on: ubuntu-latest
     permissions:
       contents: write
