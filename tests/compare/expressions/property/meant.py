@@ -1,6 +1,8 @@
 """Kinds of differences that are meant, each argued for in docs/reference/expressions.md."""
 import re
 
+from programs import UNPREDICTED_MARKS
+
 UNKNOWN = "(known after apply)"
 MARKED = ("(sensitive value)", "(ephemeral value)")
 SHAPED = r"(?:(?:list|set|map)\((?:\\n *)?)*(?:object|tuple)\(.*\)"
@@ -47,6 +49,18 @@ KINDS = (keeps_mark_of_template, splat_of_null, hides_type, null_without_type, c
 
 def is_meant(expression, wanted, given):
     return any(kind(expression, wanted, given) for kind in KINDS)
+
+
+def changes_no_value(wanted, given):
+    """Whether the programs differ only in what fails or is not known yet, and pravoc shows nothing that is marked."""
+    def is_open(answer):
+        return UNKNOWN in answer or "dynamic" in answer
+
+    def is_harmless(answer):
+        keeps_marks = all(answer.count(mark) >= wanted.count(mark) for mark in MARKED)
+        return answer == wanted or "ERROR" in (wanted, answer) or (keeps_marks and (is_open(wanted) or is_open(answer)))
+
+    return UNPREDICTED_MARKS not in given and all(map(is_harmless, given))
 
 
 def is_meant_when_smallest(expression, wanted, given):

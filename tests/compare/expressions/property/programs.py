@@ -21,6 +21,7 @@ ERROR = "ERROR"
 # Terraform itself broke down, or did not answer.
 CRASH = "CRASH"
 # Marks that a value has and that `check` would not have known of.
+UNPREDICTED_MARKS = "MARKS THAT NOBODY PREDICTED"
 UNPREDICTED = re.compile(r"error: line (\d+): not all marks of .* were predicted$")
 BATCH = 500
 SECONDS_WITHOUT_AN_ANSWER = 15
@@ -167,5 +168,5 @@ def pravo_answers(pravoc, directory, expressions, *options):
     if found.pop() != "" or len(found) != len(expressions) or (run.returncode != 0 and len(unpredicted) != len(faults)):
         raise RuntimeError(f"{len(found)} answers to {len(expressions)} expressions, exit code {run.returncode}:\n{errors[-1500:]}")
     for match in unpredicted:
-        found[int(match[1]) - 1] = "MARKS THAT NOBODY PREDICTED"
+        found[int(match[1]) - 1] = UNPREDICTED_MARKS
     return found
