@@ -30,7 +30,19 @@ pravoc() { printf '$ pravoc %s\n' "$*"; "$PRAVOC" "$@"; }
 fails() { if "$@"; then die "that command should have failed"; fi; }
 sql() { psql -XAtq -h 127.0.0.1 -p "$database_port" -U admin -c "$1" "dbname=postgres password=$database_password"; }
 new_secret() { python3 -c 'import secrets; print(secrets.token_hex(12))'; }
-free_port() { python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])'; }
+
+# Sets port. A process keeps it bound until the exit, so that no other program is given it. That process does not
+# listen, and so the server can bind it too.
+reserve_port() {
+  read -r port < <(exec python3 -uc '
+import signal, socket
+held = socket.socket()
+held.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+held.bind(("127.0.0.1", 0))
+print(held.getsockname()[1])
+signal.pause()')
+  servers+=($!)
+}
 
 # is_not_stored WHAT SECRET
 is_not_stored() {
@@ -58,7 +70,8 @@ await() {
 # Sets database_port and database_password, for the user `admin`.
 start_postgresql() {
   local data=$scratch/postgresql as_user=()
-  database_port=$(free_port) database_password=$(new_secret)
+  reserve_port
+  database_port=$port database_password=$(new_secret)
   mkdir -m 700 "$data"
   echo "$database_password" >"$data/password"
   # PostgreSQL refuses to run as root.
@@ -74,7 +87,8 @@ start_postgresql() {
 
 # Sets ssh_port. The current user logs in with $scratch/user_key, and the host key is in $scratch/host_key.pub.
 start_sshd() {
-  ssh_port=$(free_port)
+  reserve_port
+  ssh_port=$port
   for key in host_key user_key; do ssh-keygen -q -t ed25519 -N '' -f "$scratch/$key"; done
   if (( EUID == 0 )); then mkdir -p /run/sshd; fi
   start sshd "$(command -v sshd)" -D -e -f /dev/null -h "$scratch/host_key" -o "ListenAddress 127.0.0.1:$ssh_port" \
@@ -84,7 +98,8 @@ start_sshd() {
 
 # Exports VAULT_ADDR and the administrator's VAULT_TOKEN.
 start_vault() {
-  VAULT_ADDR=http://127.0.0.1:$(free_port) VAULT_TOKEN=$(new_secret)
+  reserve_port
+  VAULT_ADDR=http://127.0.0.1:$port VAULT_TOKEN=$(new_secret)
   export VAULT_ADDR VAULT_TOKEN
   VAULT_DEV_ROOT_TOKEN_ID=$VAULT_TOKEN start vault vault server -dev -dev-no-store-token \
     -dev-listen-address="${VAULT_ADDR#http://}"

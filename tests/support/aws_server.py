@@ -1,18 +1,12 @@
 """A moto_server: the services of AWS as a program, for tests and benchmarks that want real providers."""
-import socket
 import subprocess
 import time
 import urllib.request
 
 import peers
+from ports import reserved_port
 
 CLIENTS = ["dynamodb", "ec2", "iam", "lambda", "logs", "rds", "route53", "s3", "secretsmanager", "sns", "sqs", "ssm"]
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
 
 
 class Server:
@@ -22,7 +16,7 @@ class Server:
         self.port = port
 
     def __enter__(self):
-        port = self.port or free_port()
+        port = self.port or reserved_port()
         self.url = f"http://127.0.0.1:{port}"
         self.process = subprocess.Popen([peers.program("moto_server"), "-p", str(port)], stdout=subprocess.DEVNULL,
                                         stderr=subprocess.DEVNULL)

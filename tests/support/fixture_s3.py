@@ -6,6 +6,7 @@ import socket
 
 import peers
 import servers
+from ports import reserved_port
 
 try:
     import botocore.config
@@ -21,7 +22,7 @@ REGION = "us-east-1"
 class Moto(servers.Server):
     def __init__(self):
         self.program = peers.program("moto_server")
-        self.port = servers.free_ports(1)[0]
+        self.port = reserved_port()
 
     def command(self):
         self.environment["AWS_EC2_METADATA_DISABLED"] = "true"

@@ -18,15 +18,9 @@ import urllib.request
 import uuid
 
 import peers
+from ports import HOST, reserved_port
 
-HOST = "127.0.0.1"
 START_SECONDS = 120
-
-
-def free_ports(count):
-    """Distinct ports that nothing listens on."""
-    with contextlib.ExitStack() as stack:
-        return [stack.enter_context(socket.create_server((HOST, 0))).getsockname()[1] for _ in range(count)]
 
 
 class Server:
@@ -92,7 +86,7 @@ class Vault(HttpServer):
 
     def __init__(self):
         self.program = peers.program("vault")
-        self.address = f"{HOST}:{free_ports(1)[0]}"
+        self.address = f"{HOST}:{reserved_port()}"
         self.token = "root-" + secrets.token_hex(12)
 
     def command(self):
@@ -114,12 +108,12 @@ class Consul(HttpServer):
 
     def __init__(self, port=None, acl=False):
         self.program = peers.program("consul")
-        http, server, serf = free_ports(3)
-        self.address = f"{HOST}:{port or http}"
+        http, server, serf = port or reserved_port(), reserved_port(), reserved_port()
+        self.address = f"{HOST}:{http}"
         self.token = str(uuid.uuid4()) if acl else ""
         self.settings = {
             "node_name": "test", "bind_addr": HOST, "client_addr": HOST, "disable_update_check": True,
-            "ports": {"http": port or http, "server": server, "serf_lan": serf, "serf_wan": -1, "dns": -1, "grpc": -1}}
+            "ports": {"http": http, "server": server, "serf_lan": serf, "serf_wan": -1, "dns": -1, "grpc": -1}}
         if acl:
             self.settings["acl"] = {"enabled": True, "default_policy": "deny", "tokens": {"master": self.token}}
 
@@ -142,7 +136,7 @@ class PostgreSQL(Server):
         search = os.pathsep.join([os.environ["PATH"], *sorted(glob.glob("/usr/lib/postgresql/*/bin"), reverse=True)])
         initdb = shutil.which("initdb", path=search) or peers.skip("PostgreSQL is not installed (Debian: postgresql)")
         self.programs = pathlib.Path(initdb).resolve().parent
-        self.port = free_ports(1)[0]
+        self.port = reserved_port()
         self.password = secrets.token_hex(12)
         if os.geteuid() == 0:  # PostgreSQL refuses to run as root
             nobody = pwd.getpwnam("nobody")
@@ -175,7 +169,7 @@ class PostgreSQL(Server):
 class Etcd(Server):
     def __init__(self):
         self.program = peers.program("etcd")
-        self.port, self.peer_port = free_ports(2)
+        self.port, self.peer_port = reserved_port(), reserved_port()
         self.url = f"http://{HOST}:{self.port}"
 
     def command(self):
@@ -195,7 +189,7 @@ class Kubernetes(Server):
     def __init__(self, etcd):
         self.program = peers.program("kube-apiserver")
         self.etcd = etcd
-        self.port = free_ports(1)[0]
+        self.port = reserved_port()
         self.url = f"https://{HOST}:{self.port}"
         self.token = secrets.token_hex(12)
 

@@ -9,17 +9,12 @@ import subprocess
 import time
 
 import peers
+from ports import reserved_port
 
 SSHD = peers.optional("sshd")
 # As in the configuration that the tunnels come from: also a name and a password with spaces have to do.
 USER, PASSWORD = "not really my username", "not really my password"
 PAM = "auth required pam_unix.so\naccount required pam_permit.so\nsession required pam_permit.so\n"
-
-
-def free_port():
-    with socket.socket() as s:
-        s.bind(("127.0.0.1", 0))
-        return s.getsockname()[1]
 
 
 class Server:
@@ -31,7 +26,7 @@ class Server:
         for name in ("host", "user", "other"):
             subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.path / name], check=True)
         shutil.copy(self.path / "user.pub", self.path / "authorized")
-        self.port = port or free_port()
+        self.port = port or reserved_port()
         if os.geteuid() == 0:
             pathlib.Path("/run/sshd").mkdir(exist_ok=True)  # where sshd wants one, a start as a service makes it
         command = [SSHD, "-D", "-e", "-f", str(self.path / "config")]

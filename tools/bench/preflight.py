@@ -13,9 +13,10 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
-from aws_server import Server, free_port  # noqa: E402
+from aws_server import Server  # noqa: E402
 from execution import Failed, complete, execute  # noqa: E402
 from expectations import plugin_mirror  # noqa: E402
+from ports import reserved_port  # noqa: E402
 from report import medians, print_table, ratio, seconds  # noqa: E402
 
 CONFIGURATION = """
@@ -41,7 +42,7 @@ def measure(pravoc: str, place: pathlib.Path, url: str, repeats: int) -> list[li
         "TF_CLI_CONFIG_FILE": str(place / "settings.tfrc"), "AWS_EC2_METADATA_DISABLED": "true",
         "PRAVO_CACHE_DIR": str(place / "cache"), "AWS_ENDPOINT_URL": url}
     complete([pravoc, "init"], place, environment, 300)
-    cases = {"off": ("off", url), "on": ("error", url), "unreachable": ("error", f"http://127.0.0.1:{free_port()}")}
+    cases = {"off": ("off", url), "on": ("error", url), "unreachable": ("error", f"http://127.0.0.1:{reserved_port()}")}
     # The first round fills the caches and is not counted.
     rounds = [{name: execute([pravoc, "plan", f"-preflight={mode}"], place,
                              environment | {"AWS_ENDPOINT_URL": endpoint}, 300)

@@ -18,8 +18,9 @@ from typing import NamedTuple
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
+from ports import reserved_port  # noqa: E402
 from report import print_table  # noqa: E402
-from sshd import Server, free_port  # noqa: E402
+from sshd import Server  # noqa: E402
 from tcp_relay import HOST, Service  # noqa: E402
 from tunnels import HOLDER, Apply, tunnel_block  # noqa: E402
 from waiting import wait_until  # noqa: E402
@@ -88,7 +89,7 @@ def main() -> None:
         sshd = Server(stack.enter_context(tempfile.TemporaryDirectory()),
                       settings=f"Ciphers {options.cipher}" if options.cipher else "")
         stack.callback(sshd.stop)
-        target, port = stack.enter_context(Service(answer)).port, free_port()
+        target, port = stack.enter_context(Service(answer)).port, reserved_port()
         apply = stack.enter_context(Apply(tunnel_block(sshd, sshd.port, {"service": target}) + HOLDER,
                                           program=options.pravoc.resolve()))
         (sshd.path / "known").write_text(sshd.known_hosts())

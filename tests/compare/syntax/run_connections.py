@@ -6,7 +6,8 @@ import subprocess
 from connection_table import rows
 from effects import check
 from harness import PRAVOC, main, peers
-from sshd import PASSWORD, Agent, Server, free_port
+from ports import reserved_port
+from sshd import PASSWORD, Agent, Server
 
 
 def test(base):
@@ -17,7 +18,7 @@ def test(base):
         public = server.key("user.pub")
         (server.path / "authorized").write_text(f'{public}cert-authority,principals="tester" {public}')
         with Agent(server.path / "user") as variables:
-            for row in rows(server.path, server.port, free_port()):
+            for row in rows(server.path, server.port, reserved_port()):
                 if server.has_passwords or PASSWORD not in row.text:
                     for form in ("baseline", "native", "json"):
                         check(row, form, PRAVOC, base, peers.environment() | variables)

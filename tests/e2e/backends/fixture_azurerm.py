@@ -10,6 +10,7 @@ import urllib.parse
 from cloud_gateway import HOST, Gateway
 import peers
 import servers
+from ports import reserved_port
 
 ACCOUNT = "pravotest"
 CONTAINER = "states"
@@ -40,7 +41,7 @@ def forward(port, method, target, headers, body=b""):
 class Azurite(servers.Server):
     def __init__(self):
         self.program = peers.program("azurite-blob")
-        self.port = servers.free_ports(1)[0]
+        self.port = reserved_port()
         self.key = base64.b64encode(secrets.token_bytes(64)).decode()
 
     def command(self):

@@ -10,6 +10,7 @@ import uuid
 import contract_journal
 import fixture_s3
 from fixture_s3 import peers, servers
+from ports import reserved_port
 
 SETTINGS = """[global]
 fsid = {id}
@@ -43,7 +44,7 @@ class Ceph(servers.Server):
     """One monitor, one storage daemon in memory, and the gateway."""
 
     def __init__(self, access_key, secret_key):
-        self.port, self.monitor = servers.free_ports(2)
+        self.port, self.monitor = reserved_port(), reserved_port()
         self.keys = [f"--access-key={access_key}", f"--secret={secret_key}"]
         self.daemons = contextlib.ExitStack()
 

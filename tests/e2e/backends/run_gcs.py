@@ -8,7 +8,7 @@ import time
 from cloud_gateway import HOST, json_reply, verified_jwt
 from cloud_project import APPLY, PRAVOC, PROGRAMS, CloudTest, damage_reply, damage_request, lose_reply, main
 from mock_google_identity import ACCOUNT, NO_TOKEN, Fixture
-import servers
+from ports import reserved_port
 
 
 def writes(suffix):
@@ -179,7 +179,7 @@ class Credentials(CloudTest):
             text = credentials if isinstance(credentials, str) else json.dumps(credentials)
             self.assertIn(expected, self.root({**NO_TOKEN, "GOOGLE_CREDENTIALS": text}).refusal())
         self.assertIn("denied access (401)", self.root(access_token=wrong).refusal())
-        nobody = f"{HOST}:{servers.free_ports(1)[0]}"
+        nobody = f"{HOST}:{reserved_port()}"
         self.assertIn("no Google credentials", self.root({**NO_TOKEN, "GCE_METADATA_HOST": nobody}).refusal())
 
 

@@ -10,12 +10,12 @@ import unittest
 
 import aws_mock
 import mock_google_identity
-import servers
 from cloud_gateway import Gateway
 from cloud_project import PROGRAMS, present
 from company_proxy import CompanyProxy
 from guarded_project import GuardedProject
 from harness import PRAVOC, SOURCE, Case
+from ports import reserved_port
 
 STATE, PASSWORD = "state.example.test", "Wq7nter@26"
 ROLE = f"arn:aws:iam::{aws_mock.ACCOUNT}:role/ci"
@@ -47,7 +47,7 @@ class SetUps(Case):
                      self.gateway.variables() | {"https_proxy": None} | variables, *files, **expected)
 
     def proxies(self):
-        web, down = self.web, f"127.0.0.1:{servers.free_ports(1)[0]}"
+        web, down = self.web, f"127.0.0.1:{reserved_port()}"
         free = self.enterContext(CompanyProxy(self.gateway)).address
         guarded = self.enterContext(CompanyProxy(self.gateway, "corp\\build:" + PASSWORD)).address
         # It reaches this machine, but does not count as loopback.

@@ -11,13 +11,14 @@ import unittest
 import fixture_s3
 import s3_case
 from fixture_s3 import peers, servers
+from ports import reserved_port
 
 
 class SeaweedFs(servers.Server):
     def __init__(self, access_key, secret_key):
         self.program = peers.program("weed")
         names = [f"{part}.port{kind}" for part in ("master", "volume", "filer", "s3") for kind in ("", ".grpc")]
-        self.ports = dict(zip(names, servers.free_ports(len(names))))
+        self.ports = {name: reserved_port() for name in names}
         self.port = self.ports["s3.port"]
         self.identity = {"name": "test", "actions": ["Admin", "Read", "Write", "List", "Tagging"],
                          "credentials": [{"accessKey": access_key, "secretKey": secret_key}]}

@@ -15,7 +15,8 @@ import urllib.parse
 import cases
 from browser import CONTROL, DIRECT, ENTER, ESCAPE, Browser
 from harness import PRAVOC, SOURCE, Project, peers
-from servers import HOST, Server, free_ports
+from ports import reserved_port
+from servers import HOST, Server
 from waiting import wait_until
 
 sys.path.insert(0, str(SOURCE / "tools/package"))
@@ -123,7 +124,7 @@ class CodeServer(Server):
         package = self.path / "pravoc.vsix"
         vsix.pack(self.path, vsix.PLATFORMS[platform.machine()], package)
         subprocess.run([*command, "--install-extension", package], env=self.environment, check=True)
-        self.address = f"{HOST}:{free_ports(1)[0]}"
+        self.address = f"{HOST}:{reserved_port()}"
         return [*command, "--bind-addr", self.address]
 
     def ready(self):

@@ -9,7 +9,8 @@ import subprocess
 import sys
 
 from expectations import PRAVOC, expect, main
-from sshd import PASSWORD, SSHD, USER, Agent, Server, free_port
+from ports import reserved_port
+from sshd import PASSWORD, SSHD, USER, Agent, Server
 
 APPLY = ("apply", "-auto-approve", "-no-color")
 
@@ -112,7 +113,7 @@ def connections(directory, server):
     _, answer = apply(directory, "bastion", server.connection(bastion), works)
     expect("a bastion", answer.returncode == 0 and "works" in said(answer), answer)
 
-    for key, port, words in (("other", None, "no configured key, agent identity or password"), ("user", free_port(), "onnection refused")):
+    for key, port, words in (("other", None, "no configured key, agent identity or password"), ("user", reserved_port(), "onnection refused")):
         path, answer = apply(directory, f"fails-{key}", server.connection(key=key, port=port).replace("60s", "3s"), works)
         state = json.loads((path / "terraform.tfstate").read_text())
         expect(f"no connection ({words})", answer.returncode == 1 and "timed out while connecting" in answer.stderr
