@@ -40,14 +40,18 @@ def wait_until_computing(pid):
     wait_until(lambda: cpu_seconds(pid) >= start + 0.1, "the process computes")
 
 
+def threads(pid):
+    """The folders of the threads of a process, oldest first."""
+    return list(pathlib.Path(f"/proc/{pid}/task").iterdir())
+
+
 def wait_until_blocked(pid):
     """Until all threads sleep. Threads are read one by one and may wake each other, so this must hold repeatedly."""
     samples = []
 
     def is_blocked():
         try:
-            threads = pathlib.Path(f"/proc/{pid}/task").iterdir()
-            samples.append(all(stat_fields(thread)[0] == "S" for thread in threads))
+            samples.append(all(stat_fields(thread)[0] == "S" for thread in threads(pid)))
         except (FileNotFoundError, ProcessLookupError):  # a thread has ended
             samples.append(False)
         return samples[-5:] == [True] * 5

@@ -12,6 +12,7 @@ import peers
 from fixtures import GATE, holds_state, instances, mentions, wait_until
 from project_case import needs
 from proxy import Fault
+from waiting import threads
 
 RELEASE = """
 variable "release" {
@@ -208,8 +209,11 @@ class Contract(contract_repository.RepositoryContract):
     def test_a_broken_lock_stops_new_work(self):
         checkout = self.deployed()
         running = self.hold(checkout, "-var=release=r2")
+        # The run prints nothing when it notices the loss, but the thread that watches the lock ends. That thread is
+        # the first after the main one, or the second if the backend also renews a session.
+        watchers = threads(running.process.pid)[1:3]
         self.fixture.break_lock(self.state)
-        time.sleep(3.5)  # a run looks at its lock every 2 seconds
+        wait_until(lambda: not all(thread.exists() for thread in watchers), "the run notices the loss")
         self.open_gate(checkout)
         self.assertIn("state-lock-lost", running.finish(1).diagnostics("error"), running.result)
         self.assertNotIn("r2", self.real_objects().values())

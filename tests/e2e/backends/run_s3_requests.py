@@ -125,7 +125,7 @@ class Objects(RequestCase):
     def check_puts(self, expected):
         self.mock.objects.clear()
         self.mock.requests.clear()
-        self.apply(command="sleep 0.5")
+        self.apply_until(lambda: any(".pravoc/" in one.key for one in self.requests("s3", "PUT")), "a journal is sent")
         puts = self.requests("s3", "PUT")
         self.assertEqual({one.key.partition("/")[0] for one in puts}, {"state", "state.tflock", "state.pravoc"})
         for one in puts:

@@ -63,7 +63,8 @@ class Seaweed(s3_case.S3Case):
             with self.subTest(key):
                 self.init(key=key)
                 self.apply("r1")
-                self.apply("r2", "sleep 0.5")
+                self.apply_until(lambda: any(".pravoc/" in found for found in self.store.keys()),
+                                 "a journal is stored", "r2")
                 self.ok("workspace", "new", "blue")
                 self.assertEqual(self.workspaces(), ["default", "blue"])
                 self.assertEqual([found for found in self.store.keys() if key in found],

@@ -1,4 +1,5 @@
 """A test case that runs pravoc in an empty directory, with a state in S3."""
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -8,6 +9,7 @@ import shutil
 import fixture_s3
 from guarded_project import GuardedProject
 from harness import PRAVOC, Case, peers
+from waiting import wait_until
 
 PROGRAMS = list(filter(None, (PRAVOC, peers.optional("terraform-1.15"))))
 CONFIGURATION = """
@@ -73,6 +75,18 @@ class S3Case(Case):
 
     def apply(self, release="r1", command="true"):
         return self.ok("apply", "-auto-approve", f"-var=release={release}", f"-var=command={command}")
+
+    def apply_until(self, condition, what, release="r1"):
+        """The apply stays in its provisioner until the condition holds."""
+        hold = self.work / "hold"
+        hold.touch()
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            applied = pool.submit(self.apply, release, "while [ -e hold ]; do sleep 0.02; done")
+            try:
+                wait_until(lambda: applied.done() or condition(), what)
+            finally:
+                hold.unlink()
+            return applied.result()
 
     def workspaces(self, program=None):
         return re.findall(r"^[* ] (\S+)$", self.ok("workspace", "list", program=program), re.MULTILINE)

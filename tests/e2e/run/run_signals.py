@@ -4,11 +4,11 @@
 import os
 import signal
 import subprocess
-import time
 import unittest
 
 from harness import PRAVOC
 from project_case import ProjectCase
+from waiting import read_until, wait_until
 
 # The program runs inside the provider's read, so its file shows that the call is under way.
 WAITING = """
@@ -38,9 +38,8 @@ class Signals(ProjectCase):
 
     def start_waiting(self):
         run = self.start(WAITING)
-        while not (self.path / "started").exists():
-            self.assertIsNone(run.poll())
-            time.sleep(0.02)
+        wait_until(lambda: (self.path / "started").exists() or run.poll() is not None, "the program runs")
+        self.assertIsNone(run.poll())
         return run
 
     def test_one_sigterm_stops_the_provider(self):
@@ -55,7 +54,7 @@ class Signals(ProjectCase):
                 self.fresh_directory()
                 run = self.start_waiting()
                 os.killpg(run.pid, number)
-                time.sleep(0.2)
+                read_until(run.stdout, "Interrupted:")
                 self.write({"release": '{"done": "yes"}'})
                 output = run.communicate(timeout=60)[0]
                 self.assertEqual([i["attributes"]["result"] for i in self.instances("slow")], [{"done": "yes"}], output)

@@ -172,10 +172,10 @@ class Watch:
                         break
                     time.sleep(0.1)
                 expect(f"{what}: it came to the provisioner", marker.exists(), "it did not")
-                marker.unlink(missing_ok=True)
                 children = pathlib.Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()
                 if children:
                     os.kill(int(children[0]), stop)
+                marker.unlink(missing_ok=True)
             output, _ = process.communicate(timeout=240)
         if status is not None:
             expect(f"{what}: exit {status}", process.returncode == status, output.decode(errors="replace"))
@@ -295,7 +295,7 @@ def errors(place):
 
 
 def ends(place):
-    slow = ["-var", "steps=touch runs; sleep 3", "-var=version_of_it=4"]
+    slow = ["-var", "steps=touch runs; while [ -e runs ]; do sleep 0.1; done", "-var=version_of_it=4"]
     place.apply("an interrupted run", *slow, stop=signal.SIGINT, status=None)
     place.apply("a killed run", *slow, stop=signal.SIGKILL, status=None)
     place.run("the recovery", "apply", "-auto-approve", "-refresh-only", *place.given)

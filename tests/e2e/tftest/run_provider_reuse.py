@@ -14,8 +14,9 @@ MODULE = (variable("name") + variable("command", default='"true"') +
           block('resource "fake_object" "a"', name="var.name", depends_on="[terraform_data.step]") +
           block('resource "fake_object" "stays"', name='"stays"'))
 # The provisioner's shell is a child of pravoc.
-TERMINATE = '"kill -TERM $PPID; sleep 0.3"'
-KILL_PROVIDER = '"kill -KILL $(tail -n 1 starts); sleep 0.1"'
+TERMINATE = '"kill -TERM $PPID; exec sleep 600"'
+KILL_PROVIDER = ('"p=$(tail -n 1 starts); kill -KILL $p; '
+                 'while grep -qs ^State:.[RSD] /proc/$p/task/*/status; do sleep 0.01; done"')
 
 
 def named(name, command='"true"', **arguments):

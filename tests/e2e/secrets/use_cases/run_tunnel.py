@@ -11,12 +11,12 @@ import socket
 import struct
 import subprocess
 import sys
-import time
 
 import aws_server
 import peers
 import sshd
 from expectations import PRAVOC, expect, main, plugin_mirror
+from waiting import wait_until
 
 HERE = pathlib.Path(__file__).resolve().parent
 SSH_PORT, MOTO_PORT = 2222, 8500
@@ -55,9 +55,8 @@ def body(directory):
             expect("the value is not shown", "found through" not in answer.stdout, answer)
             answer = run("output", "-raw", "result")
             expect("the value came through the tunnel", answer.stdout == "found through the tunnel", answer)
-            time.sleep(0.2)
-            expect("the tunnel is closed", "disconnected by user" in server.said().lower()
-                   or "connection closed" in server.said().lower(), server.said())
+            wait_until(lambda: "disconnected by user" in server.said().lower()
+                       or "connection closed" in server.said().lower(), "the tunnel is closed")
             expect("the password is nowhere", not [f for f in work.rglob("*") if f.is_file() and f.suffix != ".tf"
                                                    and b"not really my password" in f.read_bytes()], "it is")
     finally:
