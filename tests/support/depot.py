@@ -1,4 +1,4 @@
-"""A configuration for the test provider `depot` (runtime/testing/providers/providers.h), which runs as a plugin."""
+"""A configuration for the test provider `depot` (runtime/testing/providers/providers.h)."""
 import json
 
 from project_case import ProjectCase
@@ -46,6 +46,7 @@ class Output:
 
 class Depot(ProjectCase):
     plugins = {"depot": "PRAVOC_PROVIDER"}
+    in_process = True
 
     def setUp(self):
         super().setUp()

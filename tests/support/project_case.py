@@ -4,7 +4,7 @@ import re
 import tempfile
 
 import peers
-from harness import Case, built, mirror_environment
+from harness import PRAVOC, Case, built, mirror_environment
 
 
 def block(header, *lines):
@@ -20,6 +20,10 @@ class ProjectCase(Case):
     """The attributes of the project are those of the test; `pravoc` is its `run`. `init` asks no registry."""
     maxDiff = None
     plugins = {}  # test providers for `init`: by name, the environment variable that has the program
+    # Plans and applies use the copies of `plugins` in pravoc_with_test_provider, which saves the start of each plugin.
+    # A test of a provider's crash, log or environment needs the plugin: see `use_plugins`. So does one with several
+    # roots, because these providers keep their objects in the working directory of their process.
+    in_process = False
 
     @classmethod
     def setUpClass(cls):
@@ -30,11 +34,17 @@ class ProjectCase(Case):
 
     def setUp(self):
         super().setUp()
+        if self.in_process:
+            self.project.program = built("PRAVOC_WITH_TEST_PROVIDER")
         self.environment = self.project.environment
         self.environment |= self.shared | {"HOME": str(self.home)}
 
     def __getattr__(self, name):
         return getattr(object.__getattribute__(self, "project"), name)
+
+    def use_plugins(self):
+        """Overrides `in_process` for one test."""
+        self.project.program = PRAVOC
 
     def fresh_directory(self):
         self.project.path = pathlib.Path(tempfile.mkdtemp(dir=self.home))

@@ -78,6 +78,7 @@ class Directory(Project):
 
 class Case(ProjectCase):
     plugins = {"depot": "PRAVOC_PROVIDER"}
+    in_process = True
 
-    def directory(self, program=PRAVOC):
-        return Directory(tempfile.mkdtemp(dir=self.home), self.environment, program)
+    def directory(self, program=None):
+        return Directory(tempfile.mkdtemp(dir=self.home), self.environment, program or self.program)

@@ -47,7 +47,8 @@ std::optional<std::string> depot_fetch(sdk::Call& call, const std::string& zone,
   std::getline(file, text);
   if (name.starts_with("broken")) call.error("cannot parse " + text);
   if (!file.is_open() || call.failed()) return std::nullopt;
-  // As providers log what they read.
+  // As providers log what they read. Only a plugin has a standard error of its own.
+  if (std::getenv("TF_PLUGIN_MAGIC_COOKIE") == nullptr) return text;
   const std::string line = fmt::format("[DEBUG] read {}\n", text);
   return ::write(STDERR_FILENO, line.data(), line.size()) < 0 ? std::nullopt : std::optional(text);
 }

@@ -29,6 +29,7 @@ def table(path, struct="", element=""):
 
 class Advised(ProjectCase):
     plugins = {"depot": "PRAVOC_PROVIDER"}
+    in_process = True
 
     def configure(self, files):
         self.write(files)

@@ -87,6 +87,8 @@ class Journals(Advised):
 
 
 class Interrupts(Advised):
+    in_process = False  # the run ends while its plugin hangs
+
     def test_an_exit_after_the_second_interrupt(self):
         """Reading a pipe holds the provider, even when it is asked to stop."""
         held = block('data "depot_kind" "held"', 'name = "pipe"', f"depends_on = [{A}]")

@@ -15,6 +15,8 @@ a: $depot.#Resource.depot_blob & {name: "unanswered"}
 
 
 class UnconfirmedInState(Depot):
+    in_process = False  # the provider crashes
+
     def backend(self):
         consul = self.enterContext(servers.Consul())
         return block('backend "consul"', f'address = "{consul.address}"', 'path = "state"')

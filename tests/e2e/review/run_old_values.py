@@ -164,6 +164,7 @@ class WithoutRecord(Reviewed):
 class OwnSecrets(Reviewed):
     """A set of blocks is marked as a whole, because each block has the sensitive attribute `secret`."""
     plugins = {"ledger": "PRAVOC_PROVIDER"}
+    in_process = True
 
     def write_blocks(self, *lines, type="ledger_blocks"):
         self.write(block(f'resource "{type}" "a"', 'label = "a"', *lines))

@@ -24,11 +24,17 @@ int main(int argc, char** argv) {
   cli::Session session;
   if (std::getenv("JUDGE_MARKS") != nullptr) session.judged_marks = MarkSet::Both;
   session.add_providers = [&](provider::Registry& registry) {
-    registry.add("registry.terraform.io/hashicorp/fake", [&] { return testing::make_fake_provider(b, log); });
-    registry.add("registry.terraform.io/hashicorp/echo", [] { return sdk::make_provider(testing::define_echo()); });
-    registry.add("registry.terraform.io/hashicorp/lease", [] { return sdk::make_provider(testing::define_lease()); });
-    registry.add("registry.terraform.io/hashicorp/ledger", testing::make_ledger);
-    registry.add("registry.terraform.io/hashicorp/safe", [] { return sdk::make_provider(testing::define_safe()); });
+    // A provider that `init` has installed keeps its version, which saved and incremental plans compare.
+    auto add = [&](const std::string& source, provider::Registry::Factory make) {
+      const std::string address = "registry.terraform.io/" + source;
+      registry.add(address, std::move(make), registry.release(address));
+    };
+    add("hashicorp/fake", [&] { return testing::make_fake_provider(b, log); });
+    add("hashicorp/depot", [] { return sdk::make_provider(testing::define_depot()); });
+    add("hashicorp/echo", [] { return sdk::make_provider(testing::define_echo()); });
+    add("hashicorp/lease", [] { return sdk::make_provider(testing::define_lease()); });
+    add("hashicorp/ledger", testing::make_ledger);
+    add("hashicorp/safe", [] { return sdk::make_provider(testing::define_safe()); });
   };
   return cli::run_program(session, argc, argv);
 }

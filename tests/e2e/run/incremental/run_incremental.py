@@ -14,6 +14,7 @@ SECRET = "Kw82nVx5TqLr"
 
 class Reads(Incremental):
     def test_no_provider_starts_without_an_edit(self):
+        self.use_plugins()
         self.exists("k", "kind")
         self.converge(chain() + KIND)
         self.assertEqual(self.changes(TF_LOG="trace", TF_LOG_PATH="incremental.log"), {})

@@ -8,7 +8,6 @@ import json
 import pathlib
 import unittest
 
-from harness import PRAVOC
 from project_case import block
 from recordings import Recording
 from zones import Case, call, in_each, item, lifecycle, zones
@@ -44,7 +43,7 @@ class AgainstTofu(Case):
     def compare(self, *steps, files=()):
         """A step is a configuration, or one with options. One that starts with `# refused` must be refused."""
         theirs = TOFU.answer(self._testMethodName, [steps, files], lambda tofu: self.results(tofu, steps, files))
-        for number, pair in enumerate(zip(self.results(PRAVOC, steps, files), theirs, strict=True)):
+        for number, pair in enumerate(zip(self.results(self.program, steps, files), theirs, strict=True)):
             self.assertEqual(*pair, f"step {number}")
 
     def test_enabled(self):

@@ -21,6 +21,7 @@ GUARDS = {
 
 class Modes(OrderCase):
     plugins = {"ledger": "PRAVOC_PROVIDER"}
+    in_process = True
 
     def test_a_guard_stops_a_destroy_unless_nothing_is_refreshed(self):
         for name, guard in GUARDS.items():

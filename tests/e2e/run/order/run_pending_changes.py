@@ -14,6 +14,7 @@ def watches(reference):
 
 class Pending(OrderCase):
     plugins = {"ledger": "PRAVOC_PROVIDER"}
+    in_process = True
 
     def test_a_module_in_a_variable_defers_a_read(self):
         self.start({"main.tf": call("publish") + call("deploy", "after = [module.publish]"),

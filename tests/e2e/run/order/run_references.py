@@ -39,6 +39,7 @@ LAST = block("lifecycle", "create_before_destroy = true")
 
 class References(OrderCase):
     plugins = {"ledger": "PRAVOC_PROVIDER"}
+    in_process = True
 
     def test_each_reference_orders_creates_and_destroys(self):
         for name, (root, module, arguments) in REFERENCES.items():

@@ -201,6 +201,8 @@ class Duplicates(Depot):
 
 
 class Secrets(Depot):
+    in_process = False  # the plugin logs what it reads
+
     def everything_written(self, *arguments, code):
         answer = self.pravoc(*arguments, code=code, TF_LOG="TRACE")
         files = [file.read_text(errors="replace") for file in self.path.glob("*")

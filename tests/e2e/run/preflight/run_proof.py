@@ -23,6 +23,7 @@ class Proof(Depot):
             self.assertEqual(self.calls(), [f"{kind} hollow", f"{kind} hollowpravoqzx"])
 
     def test_such_a_provider_still_shows_a_real_object(self):
+        self.use_plugins()
         self.exists("hollow", contents="hunter2")
         self.write(item("a", "hollow"))
         plan = self.plan(code=1, TF_LOG="TRACE")

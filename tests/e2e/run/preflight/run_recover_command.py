@@ -262,6 +262,7 @@ class Recover(Interrupted):
         self.assert_settled()
 
     def test_a_specification(self):
+        self.use_plugins()
         self.write("main.cue", SPECIFICATION % ("site: a", ", size: 3"))
         self.apply(code=1)
         [create] = self.json("recover", "-json")["creates"]

@@ -138,6 +138,7 @@ class LostAnswer(Interrupted):
         self.assertIn("`pravoc state dismiss depot_item.a`", errors)
 
     def test_the_stop_follows_the_from_of_a_specification(self):
+        self.use_plugins()
         self.write("main.cue", SPECIFICATION % ("a", ""))
         self.pravoc("init")
         self.apply("-preflight=off", code=1)

@@ -35,6 +35,7 @@ class Requests(Depot):
         self.assertIn(self.most_at_once(), (2, 3, 4))
 
     def test_failures_never_refuse_a_plan(self):
+        self.use_plugins()
         for name, reason in (("denied", "permission was denied"), ("throttled", "the API throttled the requests"),
                              ("broken", "the provider reported an error"), ("crash", "the API is unreachable")):
             self.write(item("a", name, f'kinds = ["{name}"]'))
@@ -47,6 +48,7 @@ class Requests(Depot):
         self.assertEqual(len(self.calls()), 1)
 
     def test_a_silent_api_is_asked_once_and_others_are_still_checked(self):
+        self.use_plugins()
         self.write("pravoc.hcl", RULES + 'preflight { request_timeout = "2s" }')
         self.exists("taken", zone="north")
         self.write(many("hung", 100) + 'provider "depot" {\n alias = "north"\n zone = "north"\n}\n'
