@@ -194,7 +194,7 @@ class Site:
     def environment(self, home, **more):
         """What makes a program trust the site, and nothing of this machine."""
         return {"PATH": os.environ["PATH"], "HOME": str(home), "SSL_CERT_FILE": str(self.authority),
-                "CHECKPOINT_DISABLE": "1", "GIT_CONFIG_NOSYSTEM": "1", **more}
+                "SSL_CERT_DIR": os.devnull, "CHECKPOINT_DISABLE": "1", "GIT_CONFIG_NOSYSTEM": "1", **more}
 
 
 def package_hash(files):

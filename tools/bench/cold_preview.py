@@ -74,7 +74,8 @@ def measure(work: pathlib.Path, pravoc: str, mirror: pathlib.Path, site: Site, a
     repository, settings = work / "repository", work / "settings.tfrc"
     environment = site.environment(
         work, TF_CLI_CONFIG_FILE=str(settings), PRAVO_CACHE_DIR=str(work / "cache"), AWS_ENDPOINT_URL=api,
-        AWS_EC2_METADATA_DISABLED="true", AWS_ACCESS_KEY_ID="x", AWS_SECRET_ACCESS_KEY="y")
+        AWS_EC2_METADATA_DISABLED="true", AWS_ACCESS_KEY_ID="x", AWS_SECRET_ACCESS_KEY="y",
+        SSL_CERT_DIR="/etc/ssl/certs")  # a real runner pays for reading its authorities
     settings.write_text(SETTINGS % mirror)
     for number in range(12):
         root = repository / f"root{number:02}"

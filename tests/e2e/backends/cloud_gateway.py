@@ -6,6 +6,7 @@ import base64
 import dataclasses
 import http.server
 import json
+import os
 import pathlib
 import ssl
 import subprocess
@@ -149,4 +150,4 @@ class Gateway(http.server.ThreadingHTTPServer):
 
     def variables(self):
         return {"HTTPS_PROXY": self.url, "https_proxy": self.url, "NO_PROXY": "", "no_proxy": "",
-                "SSL_CERT_FILE": str(self.path / "certificate.pem")}
+                "SSL_CERT_FILE": str(self.path / "certificate.pem"), "SSL_CERT_DIR": os.devnull}

@@ -82,7 +82,8 @@ class SetUps(Case):
             "CRLF and comments": web({"SSL_CERT_FILE": "ca"}, {"ca": ("# ours\n" + pem).replace("\n", "\r\n")}),
             "directories": web({"SSL_CERT_FILE": None, "SSL_CERT_DIR": "absent:certs"}, {"certs/a": pem}),
             "directory, missing bundle": web({"SSL_CERT_FILE": "absent", "SSL_CERT_DIR": "certs"}, {"certs/a": pem}),
-            "mounted authority": web({"SSL_CERT_FILE": None}, {"certs/company.pem": pem}, mounts_authorities=True)}
+            "mounted authority": web({"SSL_CERT_FILE": None, "SSL_CERT_DIR": None}, {"certs/company.pem": pem},
+                                     mounts_authorities=True)}
 
     def s3(self, variables, *files, **expected):
         url = self.aws.url

@@ -2,6 +2,7 @@
 # ctest-labels: core terraform
 """Module sources and backends that are computed from variables, beside OpenTofu and Terraform."""
 import json
+import os
 import random
 import unittest
 
@@ -157,7 +158,8 @@ class Sources(ProjectCase):
                     "pravoc.hcl": 'dialect = "opentofu"\n',
                     "main.tf": block('variable "v"', "default = null") + call('"acme/net/aws"', "version = var.v")
                     + OUTPUT})
-        self.environment |= {"TF_CLI_CONFIG_FILE": str(self.path / "rc"), "SSL_CERT_FILE": str(site.authority)}
+        self.environment |= {"TF_CLI_CONFIG_FILE": str(self.path / "rc"), "SSL_CERT_FILE": str(site.authority),
+                             "SSL_CERT_DIR": os.devnull}
         self.pravoc("init")
         self.assertEqual([(e["Source"], e["Version"]) for e in self.manifest()[1:]],
                          [("registry.opentofu.org/acme/net/aws", "2.0.0")])
@@ -233,7 +235,7 @@ class Backends(ProjectCase):
     def test_a_remote_backend(self):
         site = Site(self.path / "site")
         self.addCleanup(site.close)
-        self.environment["SSL_CERT_FILE"] = str(site.authority)
+        self.environment |= {"SSL_CERT_FILE": str(site.authority), "SSL_CERT_DIR": os.devnull}
         self.write(block('variable "e"') + leaf("x") + "terraform {\n"
                    + block('backend "http"', f'address = "{site.url}/${{var.e}}"') + "}\n")
         self.pravoc("init", "-var=e=a")
