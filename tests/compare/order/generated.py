@@ -28,6 +28,7 @@ from configurations import pattern_of  # noqa: E402
 from holding import HoldingProxy  # noqa: E402
 from order_check import Finding, Report  # noqa: E402
 from order_run import Runner  # noqa: E402
+from sampling import few_in_core  # noqa: E402
 
 
 def run_batch(arguments, indexes):
@@ -78,6 +79,8 @@ def main():
     parser.add_argument("--recorded", action="store_true", help="use Terraform's recorded answers")
     parser.add_argument("--keep", type=pathlib.Path, help="copy the directory before each step here")
     arguments = parser.parse_args()
+    if arguments.recorded:
+        arguments.count = few_in_core(arguments.count, few=SIZE)  # a recording is of a whole batch
     indexes = range(arguments.first, arguments.first + arguments.count)
     # Both programs sync their state to the disk after each operation.
     if "TMPDIR" not in os.environ and os.access("/dev/shm", os.W_OK):

@@ -13,6 +13,7 @@ import peers
 from advice import follow
 from lsp_client import Client
 from project_case import block, needs
+from sampling import few_in_core
 
 BOTH = 'environments = ["dev", "prod"]'
 FILES = 'var_files = ["${environment}.tfvars"]\nvariables = { env = environment }'
@@ -339,7 +340,7 @@ class Links(Repository):
                    ('backend = { bucket = "b", key = "k", workspace_key_prefix = basename(root) }\n'
                     "workspace = environment", 'bucket = "b", key = "k", workspace_key_prefix = "%s"',
                     "workspace = var.env"))
-        for seed in range(40):
+        for seed in range(few_in_core(40)):
             rng = random.Random(seed)
             setting, config, workspace = rng.choice(layouts)
             names = rng.sample("abcdef", 6)

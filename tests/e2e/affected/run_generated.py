@@ -11,6 +11,7 @@ import sys
 
 from estates import CUE_MODULE, Estate, call, output, reader, specification
 from harness import expect, main
+from sampling import few_in_core, is_representative
 
 ROOTS, MODULES, PACKAGES, EDITS = 6, 4, 3, 6
 FILES = [f"{folder}/{name}" for folder in ("data/a", "data/b", "data/c") for name in ("x.txt", "y.txt", "z.md")]
@@ -133,11 +134,13 @@ def check_seed(directory, seed, counts):
 
 
 def test(directory):
-    first, count = map(int, sys.argv[1:]) if len(sys.argv) > 1 else (50, 10)
+    first, count = map(int, sys.argv[1:]) if len(sys.argv) > 1 else (50, few_in_core(10))
     counts = collections.Counter()
     for seed in range(first, first + count):
         check_seed(directory, seed, counts)
     print(dict(counts))
+    if not is_representative():
+        return
     # Listing everything would satisfy the oracle too, and so would edits that change nothing.
     expect("a tenth of the plans change", counts["changed"] * 10 >= counts.total(), str(counts))
     expect("most unchanged roots are left out", counts["left out"] > counts["listed without a change"], str(counts))

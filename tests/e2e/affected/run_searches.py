@@ -11,6 +11,7 @@ from estates import EMPTY, EstateCase, backend
 import peers
 from lsp_client import Client
 from project_case import block
+from sampling import few_in_core
 
 
 class Searches(EstateCase):
@@ -27,7 +28,7 @@ class Searches(EstateCase):
         directories = [*names, *(f"{x}/{y}" for x in names for y in names), "a/b/ab", "b/a/a", "a/a/b/b"]
         self.estate.commit({"main.tf": ""})
         self.estate.write({f"{name}/main.tf": "" for name in directories})
-        for seed in range(200):
+        for seed in range(few_in_core(200)):
             rng = random.Random(seed)
             rules = {file: "".join(
                 rng.choice(["", "", "!", "/", "!/", "#"]) + "/".join(rng.choices(parts, k=rng.randint(1, 3))) +

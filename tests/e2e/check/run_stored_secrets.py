@@ -9,6 +9,7 @@ import sys
 
 from harness import expect, main
 from lint_repository import Repository
+from sampling import few_in_core
 from secret_fixtures import PASSWORD, SECRET_VARIABLE, STORED, block, database
 
 STAYS, LITERAL = "secret-stays-in-state", "hard-coded-secret"
@@ -144,7 +145,7 @@ USES = [lambda n: database(RESULT, n), lambda n: database(RESULT, n, "password_w
 
 def a_further_use_removes_no_warning(parent):
     generator = random.Random(35)
-    for _ in range(25):
+    for _ in range(few_in_core(25)):
         text, warnings = PASSWORD, 0
         for step in range(4):
             text += generator.choice(USES)(f"u{step}")

@@ -8,6 +8,7 @@ import re
 import sys
 
 from harness import expect, main
+from sampling import few_in_core
 from spec_directory import Directory
 
 HEAD = """package estate
@@ -130,7 +131,7 @@ def mutate(root, seed, count):
 
 
 def body(directory):
-    for seed in range(int(sys.argv[1]) if sys.argv[1:] else 10):
+    for seed in range(int(sys.argv[1]) if sys.argv[1:] else few_in_core(10)):
         mutate(pathlib.Path(directory), seed, 60)
 
 

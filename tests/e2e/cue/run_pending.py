@@ -15,10 +15,11 @@ import sys
 import pending_programs
 from harness import Project, expect, main, peers
 from recordings import Recording
+from sampling import few_in_core, is_representative
 
 RECORDED_SEEDS = 300
 RECORDING = Recording(pathlib.Path(__file__).with_name("pending.json"), "cue")
-COUNT = int(sys.argv[1]) if len(sys.argv) > 1 else RECORDED_SEEDS
+COUNT = int(sys.argv[1]) if len(sys.argv) > 1 else few_in_core(RECORDED_SEEDS)
 FIRST = int(sys.argv[2]) if len(sys.argv) > 2 else 0
 # Beside what cannot be compiled: a wrong field under a condition that is false, and a validator that cue does not
 # apply to an operand.
@@ -63,8 +64,9 @@ def body(directory):
     outcomes = collections.Counter(compare(pathlib.Path(directory) / str(seed), seed)
                                    for seed in range(FIRST, FIRST + COUNT))
     print(dict(outcomes))
-    expect("most programs have a value", outcomes["value"] > COUNT // 2 and outcomes["refused"] <= COUNT // 20,
-           str(outcomes))
+    if is_representative():
+        expect("most programs have a value", outcomes["value"] > COUNT // 2 and outcomes["refused"] <= COUNT // 20,
+               str(outcomes))
 
 
 if __name__ == "__main__":

@@ -10,6 +10,7 @@ The answers of cue for the default seeds are in conditions.json.
 import sys
 
 import condition_runs
+from sampling import few_in_core
 
 if __name__ == "__main__":
-    sys.exit(condition_runs.main(count=condition_runs.RECORDED_SEEDS, first=0))
+    sys.exit(condition_runs.main(count=few_in_core(condition_runs.RECORDED_SEEDS), first=0))

@@ -7,6 +7,7 @@ import random
 import sys
 
 from harness import expect, main
+from sampling import few_in_core
 from spec_directory import Directory
 
 HEAD = r"""package estate
@@ -244,7 +245,7 @@ def body(directory):
     root = pathlib.Path(directory)
     for part in (single_instances, single_elements, settings, remote_outputs, marks, refused):
         part(root)
-    for seed in range(int(sys.argv[1]) if sys.argv[1:] else 2 * len(PRODUCERS)):
+    for seed in range(int(sys.argv[1]) if sys.argv[1:] else few_in_core(2 * len(PRODUCERS), few=len(PRODUCERS))):
         as_constants(root, seed)
 
 

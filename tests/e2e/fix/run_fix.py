@@ -9,6 +9,7 @@ import threading
 
 from harness import expect, main, peers
 from projects import Sources
+from sampling import few_in_core
 
 UNUSED = 'locals {\n  spare = "x"\n}\n'
 QUOTED = 'resource "terraform_data" "a" {}\nresource "terraform_data" "b" {\n  depends_on = ["terraform_data.a"]\n}\n'
@@ -255,7 +256,7 @@ def previews(root):
 
 def random_locals(root):
     """Exactly the locals that no output needs go; comments, the format and the plan stay."""
-    for seed in range(25):
+    for seed in range(few_in_core(25)):
         chance = random.Random(seed)
         lines, uses = ["locals {"], []
         for i in range(chance.randint(1, 30)):

@@ -10,6 +10,7 @@ import tempfile
 
 from lsp_client import Client, ResponseError, position_of, write_files
 from sample_workspace import FILES, SECRET
+from sampling import few_in_core
 
 REQUEST_FAILED = -32803
 SHORT = 400
@@ -60,7 +61,7 @@ def ask_everything(client, name, offsets):
     return len(requests)
 
 
-def main(seed="0", rounds="12", corpus=None):
+def main(seed="0", rounds=few_in_core(12), corpus=None):
     generator, asked = random.Random(seed), 0
     with tempfile.TemporaryDirectory() as directory, Client(corpus or directory) as client:
         if corpus:

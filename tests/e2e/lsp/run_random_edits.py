@@ -21,6 +21,7 @@ import urllib.parse
 
 import random_workspace
 from lsp_client import Client, write_files
+from sampling import few_in_core, is_representative
 
 LEVELS = {"error": 1, "warning": 2, "note": 3}
 MOST_OPEN_FILES = 16
@@ -218,7 +219,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("directories", nargs="*", type=pathlib.Path, metavar="DIR")
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--seeds", type=int, default=4)
+    parser.add_argument("--seeds", type=int, default=few_in_core(4, few=1))
     parser.add_argument("--edits", type=int, default=60)
     options = parser.parse_args()
     codes = set()
@@ -236,7 +237,8 @@ def main():
             codes |= run_session("specifications", seed, options.edits // 4, fill_specification)
     print("compared:", *sorted(codes))
     needed = {"unused-local", "secret-in-state", "sensitive-in-output", "undeclared-resource"}
-    assert options.directories or needed <= codes, f"the edits never caused {needed - codes}"
+    if is_representative() and not options.directories:
+        assert needed <= codes, f"the edits never caused {needed - codes}"
 
 
 if __name__ == "__main__":

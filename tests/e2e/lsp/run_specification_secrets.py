@@ -10,6 +10,7 @@ import sys
 
 from harness import expect, main
 from lsp_client import Client, write_files
+from sampling import few_in_core
 from specifications import complete
 
 NAME = "main.cue"
@@ -81,7 +82,7 @@ def hovers(directory, routes, source, value):
 
 
 def test(directory):
-    seed, count = ([int(word) for word in sys.argv[1:]] + [1, 10][len(sys.argv) - 1:])
+    seed, count = ([int(word) for word in sys.argv[1:]] + [1, few_in_core(10)][len(sys.argv) - 1:])
     rng = random.Random(seed)
     directory = pathlib.Path(directory)
     for routes in [[route] for route in ROUTES] + [rng.choices(ROUTES, k=2) for _ in range(count)]:

@@ -7,6 +7,7 @@ from cases import same
 from lsp_client import Client, ResponseError, write_files
 
 import specifications
+from sampling import few_in_core, is_representative
 
 HEADER = '''package estate
 
@@ -201,7 +202,7 @@ def hints_agree_with_check(directory):
     verdicts = []
     with Client(directory) as client:
         client.open("main.cue", "")
-        for number in range(150):
+        for number in range(few_in_core(150)):
             generator = specifications.Generator(random.Random(number))
             value, _ = generator.value("S", 2)
             text = specifications.complete("\n".join([*generator.lines, f"out: pravo.#Output & {{value: {value}}}\n"]))
@@ -214,7 +215,7 @@ def hints_agree_with_check(directory):
                 # Without the schema of a provider, `check` drops an incomplete value and reports nothing.
                 assert hinted == leaks or (hinted and "#Provider" in text), (codes, text)
                 verdicts.append(leaks)
-    assert min(verdicts.count(True), verdicts.count(False)) >= 15, verdicts
+    assert not is_representative() or min(verdicts.count(True), verdicts.count(False)) >= 15, verdicts
 
 
 def half_typed(directory):
@@ -223,7 +224,7 @@ def half_typed(directory):
     pieces = [*'{}[]()".:,&|*\n', "\\(", '"""\n', "for x in ", "if ", "let a = ", "X=", "...", "[_]: ", "_|_",
               "key", "é"]
     with opened(directory) as client:
-        for number in range(150):
+        for number in range(few_in_core(150)):
             text = MAIN if number % 2 else specifications.specification(0, number).text
             at = rng.randrange(len(text) // 3, len(text))
             rest = rng.choice([at, at, at + 3, text.find("\n", at), len(text)])

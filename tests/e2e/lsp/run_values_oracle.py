@@ -13,10 +13,11 @@ import sys
 from harness import Project, expect, expect_equal, main, peers
 from lsp_client import Client
 from project_case import block
+from sampling import few_in_core, is_representative
 from valued_expressions import VALUES, fill
 
 SEED = int(sys.argv[1]) if len(sys.argv) > 1 else 1
-COUNT = int(sys.argv[2]) if len(sys.argv) > 2 else 500
+COUNT = int(sys.argv[2]) if len(sys.argv) > 2 else few_in_core(500)
 PER_ROOT, STAGES, CANARY = 50, ("dev", "prod"), "canary"
 REPEATS = [("count = try(N, 1)", "count.index"), ("for_each = var.m", "each.value"), ("for_each = var.set", "each.key")]
 SHAPES = ["S", "N", "B", "[S, N]", "{ p = S, q = { r = B } }", "terraform_data.some[N].input", "var.l",
@@ -121,7 +122,8 @@ def test_generated(directory):
             for m in modules:
                 compare(client, m, plans, tally)
     print(dict(tally))
-    expect("most values are shown", tally["equal"] > 0.7 * tally.total() and tally["withheld"] > 0, tally)
+    if is_representative():
+        expect("most values are shown", tally["equal"] > 0.7 * tally.total() and tally["withheld"] > 0, tally)
 
 
 if __name__ == "__main__":

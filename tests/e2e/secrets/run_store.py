@@ -5,6 +5,7 @@ import random
 import unittest
 
 from harness import Case
+from sampling import few_in_core
 
 FIRST, SECOND = "First-Secret-0123456789", "Second-Secret-0123456789"
 VARIABLES = """
@@ -189,7 +190,7 @@ class Store(Case):
             self.project.run("plan", "-detailed-exitcode")
 
     def test_histories(self):
-        for seed in range(6):
+        for seed in range(few_in_core(6)):
             chance = random.Random(seed)
             self.project = self.new_project({"main.tf": VARIABLES + STORE})
             value = version = identifier = None

@@ -21,10 +21,11 @@ import sys
 import time
 
 from expectations import expect, main
+from sampling import few_in_core, is_representative
 from unconfirmed import past_the_stop, stopped_creates
 
 PROGRAM = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
-ROUNDS = int(sys.argv[1]) if len(sys.argv) > 1 else 30
+ROUNDS = int(sys.argv[1]) if len(sys.argv) > 1 else few_in_core(30)
 SEED = 20261130
 CONFIGURATION = """
 variable "step" {
@@ -197,7 +198,7 @@ def body(directory):
     print(f"{ROUNDS} rounds, an apply takes {length:.2f} s and writes {size >> 10} KiB of journal: {recoveries} recovered from a journal, "
           f"{orphans} objects that only an intent names")
     # Moments that all fall before the first change or behind the last would prove nothing.
-    expect("most kills hit", recoveries >= ROUNDS // 2, f"{recoveries} of {ROUNDS}")
+    expect("most kills hit", not is_representative() or recoveries >= ROUNDS // 2, f"{recoveries} of {ROUNDS}")
 
 
 if __name__ == "__main__":

@@ -20,7 +20,7 @@ import unittest
 from processes import processes_below
 from project_case import block
 from roots import Roots, output, reads
-from sampling import sample_size
+from sampling import is_representative, sample_size
 from waiting import wait_until
 
 ROOTS = ("net", "db", "app")
@@ -147,11 +147,12 @@ class Histories(Roots):
 
     def test_histories(self):
         results = collections.Counter()
-        for number in range(sample_size(300)):
+        for number in range(sample_size(300, few=len(EVENTS))):
             with self.subTest(number):
                 results[self.history(number)] += 1
         print(sorted(results.items()))
-        self.assertTrue(results["outside", True] and results["other apply", True])
+        if is_representative():
+            self.assertTrue(results["outside", True] and results["other apply", True])
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ import random
 import unittest
 
 from depot import RULES, Depot, item, later
+from sampling import few_in_core
 
 MISSING = ("error", "does-not-exist", "depot_item.a")
 GROWS = """
@@ -139,7 +140,7 @@ class Malformed(Depot):
         self.write(item("a", "a", 'kinds = ["k"]\nsize = 1'))
         words = (RULES + GROWS).replace("\n", " \n ").split(" ")
         chance = random.Random(1)
-        for _ in range(100):
+        for _ in range(few_in_core(100)):
             damaged = list(words)
             for _ in range(chance.randint(1, 3)):
                 at = chance.choice([i for i, word in enumerate(damaged) if word])
