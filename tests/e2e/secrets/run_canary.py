@@ -105,8 +105,8 @@ resource "terraform_data" "told" {
     }
   }
 }
-resource "safe_item" "told" {
-  takes_ms          = 400
+resource "safe_item" "told" { # a renewal fails only if its retries end while the secret is in use
+  takes_ms          = var.fails_at == "renew" ? 5000 : 400
   secret_wo         = "${var.argument} ${ephemeral.safe_secret.main.value}"
   secret_wo_version = var.version_of_it
   goes_wrong        = var.goes_wrong
