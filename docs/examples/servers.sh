@@ -17,12 +17,7 @@ export HOME=$scratch NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 postgresql_programs=(/usr/lib/postgresql/*/bin)
 PATH=$PEERS/bin:${postgresql_programs[-1]}:$PATH:/usr/sbin
 
-# The providers come from the peers, whose package of cyrilgdn/postgresql has another namespace.
-mirror=$scratch/mirror/registry.terraform.io
-mkdir -p "$mirror"/{cyrilgdn,hashicorp}
-ln -s "$PEERS/mirror/registry.terraform.io/hashicorp/postgresql" "$mirror/cyrilgdn"
-ln -s "$PEERS/mirror/registry.terraform.io/hashicorp/vault" "$mirror/hashicorp"
-"$PRAVOC" init -plugin-dir="$scratch/mirror" >"$scratch/init.log" 2>&1 || { cat "$scratch/init.log"; exit 1; }
+"$PRAVOC" init -plugin-dir="$PEERS/mirror" >"$scratch/init.log" 2>&1 || { cat "$scratch/init.log"; exit 1; }
 
 say() { printf '\n# %s\n' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }

@@ -15,6 +15,7 @@ import unittest
 import uuid
 
 import peers
+from provider_sources import declare_providers
 from proxy import HttpConnection, PgConnection, Proxy
 from waiting import PATIENCE, wait_until
 
@@ -120,7 +121,7 @@ class Checkout:
         (top / "objects").mkdir(exist_ok=True)
         (self.path / "objects").symlink_to(top / "objects")
         # `ledger` is built into the program, but `init` wants a package of it.
-        package = top / "mirror/registry.terraform.io/hashicorp/ledger/1.0.0" / PLATFORM
+        package = top / "mirror/registry.terraform.io/acme/ledger/1.0.0" / PLATFORM
         package.mkdir(parents=True, exist_ok=True)
         (package / "terraform-provider-ledger_v1.0.0").touch(0o755)
         mirror = f'provider_installation {{\n  filesystem_mirror {{\n    path = "{top / "mirror"}"\n  }}\n}}\n'
@@ -132,6 +133,7 @@ class Checkout:
     def write(self, files):
         for name, text in files.items():
             (self.path / name).write_text(text)
+        declare_providers(self.path, files)
 
     def start(self, *arguments, **variables):
         return Run([self.program, *arguments], self, variables)

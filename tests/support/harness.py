@@ -13,6 +13,7 @@ import unittest
 
 import peers
 from expectations import expect, failures, main
+from provider_sources import declare_providers, source
 
 __all__ = ["PRAVOC", "SOURCE", "SYSTEM", "Case", "Project", "built", "expect", "expect_equal", "failures", "main",
            "mirror_environment", "peers", "require"]
@@ -42,11 +43,11 @@ def require(what, condition, detail=""):
 
 
 def mirror_environment(base, plugins, *providers):
-    """An environment in which `init` installs `plugins` (name: program) as hashicorp/NAME, and real `providers`."""
+    """An environment in which `init` installs `plugins` (name: program), and real `providers`."""
     base = pathlib.Path(base)
     for host in ("registry.terraform.io", "registry.opentofu.org"):
         for name, program in plugins.items():
-            package = base / "mirror" / host / "hashicorp" / name / "1.0.0" / SYSTEM
+            package = base / "mirror" / host / source(name) / "1.0.0" / SYSTEM
             package.mkdir(parents=True, exist_ok=True)
             shutil.copy2(program, package / f"terraform-provider-{name}_v1.0.0")
     mirrors = [base / "mirror", *([peers.MIRROR] if providers else [])]
@@ -65,12 +66,16 @@ class Project:
         self.write(files or {})
 
     def write(self, files, text=None):
-        """`write({name: text})`, `write(name, text)`, or `write(text)` for main.tf. Line endings are kept."""
+        """`write({name: text})`, `write(name, text)`, or `write(text)` for main.tf. Line endings are kept.
+
+        A module that uses a provider of another publisher gets its `required_providers` (provider_sources.py).
+        """
         if not isinstance(files, dict):
             files = {"main.tf": files} if text is None else {files: text}
         for name, content in files.items():
             (self.path / name).parent.mkdir(parents=True, exist_ok=True)
             (self.path / name).write_bytes(content.encode(errors="surrogateescape"))
+        declare_providers(self.path, files)
 
     def read(self, name):
         return (self.path / name).read_text()

@@ -3,6 +3,8 @@ import os
 import pathlib
 import shutil
 
+from provider_sources import source
+
 SKIP_EXIT_CODE = 77
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 DIRECTORY = pathlib.Path(os.environ.get("PEERS") or SOURCE / "build/peers")
@@ -69,7 +71,7 @@ def environment(*providers):
     """An environment in which `init` installs the named real providers from the local mirror."""
     for name in providers:
         require_tier("terraform" if name in CI_PROVIDERS else "services", f"the provider {name}")
-        if not any(MIRROR.glob(f"*/*/{name}")):
+        if not any(MIRROR.glob(f"*/{source(name)}")):
             skip(f"the provider {name} is not installed (tools/dev peers)")
     prefixes = ("TF_", "AWS_", "VAULT_", "CONSUL_", "PG", "KUBE")
     kept = {k: v for k, v in os.environ.items() if not k.startswith(prefixes)}

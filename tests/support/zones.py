@@ -11,7 +11,7 @@ from project_case import ProjectCase, block
 CHILD = """
 terraform {
   required_providers {
-    depot = { source = "hashicorp/depot" }
+    depot = { source = "acme/depot" }
   }
 }
 variable "name" { default = "child" }

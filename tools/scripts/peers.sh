@@ -32,6 +32,8 @@ providers=(
   random=3.9.0 tls=4.3.0 local=2.9.0 null=3.3.0 time=0.14.0 archive=2.8.0 external=2.4.0 consul=2.23.0
   vault=5.9.0 postgresql=1.26.0 aws=6.46.0 kubernetes=3.1.0 google=7.33.0 azurerm=4.74.0
 )
+# conda-forge files every provider under `hashicorp`. The mirror has the namespaces of the registry.
+declare -A namespaces=([postgresql]=cyrilgdn)
 tier_terraform=(
   cue tofu terraform-1.15 terraform-1.5 tflint act glibc-2.28 provider-{random,tls,local,null,time,external,archive,aws-5}
   vault consul nvim provider-{consul,vault,postgresql,aws}
@@ -89,11 +91,11 @@ install_sarif_schema() {
 
 install_provider() {
   install_package "p-$1" "terraform-provider-$1" "$2" --no-deps
-  local host
+  local host namespace=${namespaces[$1]:-hashicorp}
   for host in registry.terraform.io registry.opentofu.org; do
-    mkdir -p "$dir/mirror/$host"
+    mkdir -p "$dir/mirror/$host/$namespace"
     rm -rf "$dir/mirror/$host"/*/"$1"
-    cp -rlf "$dir/p-$1/plugins/registry.terraform.io/." "$dir/mirror/$host/"
+    cp -rlf "$dir/p-$1"/plugins/registry.terraform.io/*/"$1" "$dir/mirror/$host/$namespace/"
   done
 }
 

@@ -6,7 +6,7 @@ HEAD = """package estate
 import (
     "list"
     "strings"
-    "pravo.dev/providers/hashicorp/ledger"
+    "pravo.dev/providers/acme/ledger"
     "pravo.dev/providers/hashicorp/safe"
 )
 

@@ -9,11 +9,13 @@ from invariants import hold
 
 RELEASE = """variable "release" { default = 1 }
 resource "ledger_object" "release" {
-  label   = "release"
-  setting = var.release
+  provider = books
+  label    = "release"
+  setting  = var.release
 }
 resource "ledger_object" "flag" {
-  label = "flag"
+  provider = books
+  label    = "flag"
   lifecycle {
     ignore_changes = [links]
     %s
@@ -30,7 +32,8 @@ def condition(kind, expression="local.open"):
 # (lifecycle of the flag, other blocks)
 GUARDS = [
     (condition("postcondition", 'self.links != "frozen"'), ""),
-    ("", f'resource "ledger_object" "guard" {{\nlabel = "guard"\nlifecycle {{\n{condition("precondition")}}}\n}}\n'),
+    ("", 'resource "ledger_object" "guard" {\nprovider = books\nlabel = "guard"\nlifecycle {\n' +
+     condition("precondition") + "}\n}\n"),
     ("", 'resource "terraform_data" "guard" {\ncount = local.open ? 0 : 1\nlifecycle {\n' +
      condition("precondition", "var.release < 0") + "}\n}\n"),
     ("", f'output "guard" {{\nvalue = 1\n{condition("precondition")}}}\n'),

@@ -3,6 +3,10 @@ import collections
 import json
 
 from model import index
+from provider_sources import required_providers
+
+# The root has another local name for `ledger` than its type, and than the modules that inherit the provider.
+ROOT_PROVIDER = "books"
 
 
 class Renderer:
@@ -62,6 +66,8 @@ class Renderer:
 
     def resource(self, resource):
         lines, tags = self.repetition(resource)
+        if resource.parent is self.configuration.root:
+            lines.append(f"provider = {ROOT_PROVIDER}")
         lines += [f'label = "{resource.uid}:{tags}"', f"generation = {resource.generation}",
                   f"setting = {resource.setting}"]
         for argument in ("links", "parents"):
@@ -105,4 +111,7 @@ def files(configuration, renderer_type):
         manifest.append({"Key": module.address().replace("module.", ""), "Source": source, "Dir": module.directory})
     texts = {f"{module.directory}/main.tf": "".join([*renderer.blocks[module], *module.refactorings])
              for module in [configuration.root, *configuration.modules]}
+    for module in configuration.modules:
+        texts[f"{module.directory}/versions.tf"] = required_providers(ledger="ledger")
+    texts["versions.tf"] = required_providers(**{ROOT_PROVIDER: "ledger"})
     return {**texts, ".terraform/modules/modules.json": json.dumps({"Modules": manifest})}

@@ -13,7 +13,7 @@ import (
     "list"
     "strings"
     "pravo.dev/pravo"
-    "pravo.dev/providers/hashicorp/ledger"
+    "pravo.dev/providers/acme/ledger"
 )
 
 $ledger: ledger.#Provider

@@ -35,7 +35,7 @@ class Workspace:
         (path / "plugins").mkdir()
         (path / "plugins/terraform-provider-ledger").symlink_to(os.path.abspath(os.environ["PRAVOC_PROVIDER"]))
         (path / "cli.tfrc").write_text(
-            f'provider_installation {{\n  dev_overrides {{\n    "hashicorp/ledger" = "{path}/plugins"\n  }}\n}}\n')
+            f'provider_installation {{\n  dev_overrides {{\n    "acme/ledger" = "{path}/plugins"\n  }}\n}}\n')
         self.environment = {name: value for name, value in os.environ.items() if not name.startswith("TF_")}
         self.environment.update(TF_CLI_CONFIG_FILE=str(path / "cli.tfrc"), CHECKPOINT_DISABLE="1", TF_INPUT="0",
                                 TF_DISABLE_PLUGIN_TLS="1", PRAVO_CACHE_DIR=str(path / "cache"), GOGC="800")

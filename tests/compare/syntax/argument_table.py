@@ -4,7 +4,7 @@ from effects import APPLY, CHANGE, Row
 SHOW = "plan -out=saved; show -json saved"
 OUT = "output o { value = var.a }"
 FALSE = 'condition = var.v == 5; error_message = "No."'
-REQUIRES = 'terraform { required_providers { depot = {"source": "hashicorp/depot"} } }'
+REQUIRES = 'terraform { required_providers { depot = {"source": "acme/depot"} } }'
 FAR = 'provider depot {}; provider depot { alias = "far"; zone = "far" }'
 ITEM = 'resource depot_item i { name = "i" }'
 CHILD = {"m/main.tf": "variable a { default = 0 }; R c { input = var.a }; output o { value = var.a }"}

@@ -16,7 +16,7 @@ def field(path, name, more="", kind="item"):
 
 
 def specification(text, provider="$depot: depot.#Provider"):
-    return {"main.cue": f'package estate\nimport "pravo.dev/providers/hashicorp/depot"\n{provider}\n{text}'}
+    return {"main.cue": f'package estate\nimport "pravo.dev/providers/acme/depot"\n{provider}\n{text}'}
 
 
 def table(path, struct="", element=""):

@@ -154,11 +154,11 @@ class Specifications(Advised):
 
     def test_a_path_with_another_provider(self):
         mirror = pathlib.Path(self.environment["TF_CLI_CONFIG_FILE"]).parent / "mirror/registry.terraform.io"
-        (mirror / "fork").symlink_to("hashicorp")
+        (mirror / "fork").symlink_to("acme")
         self.deploy(specification(field("a", '"x"')))
-        self.configure({"main.cue": self.read("main.cue").replace("hashicorp", "fork")})
+        self.configure({"main.cue": self.read("main.cue").replace("acme", "fork")})
         follow(self.project, self.pravoc("plan", code=None), "another provider with `pravoc state replace-provider`",
-               "hashicorp/depot", "fork/depot")
+               "acme/depot", "fork/depot")
         self.assert_kept("x")
 
     def renamed_table(self):

@@ -32,7 +32,7 @@ output "release" {
 """ % GATE
 SPECIFICATION = """package estate
 import "pravo.dev/pravo"
-import "pravo.dev/providers/hashicorp/ledger"
+import "pravo.dev/providers/acme/ledger"
 $ledger: ledger.#Provider
 note: $ledger.#Resource.ledger_object & {label: "%s"}
 release: pravo.#Output & {value: note.label}

@@ -8,7 +8,7 @@ from depot import Depot, item
 from project_case import block
 
 SPECIFICATION = """package site
-import "pravo.dev/providers/hashicorp/depot"
+import "pravo.dev/providers/acme/depot"
 $depot: depot.#Provider
 a: $depot.#Resource.depot_blob & {name: "unanswered"}
 """

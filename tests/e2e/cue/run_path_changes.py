@@ -6,6 +6,7 @@ import sys
 import time
 
 from harness import built, expect, main
+from provider_sources import source
 from spec_directory import Directory
 
 FILE = 'note: $local.#Resource.local_file & {filename: "note.txt", content: "old"}\n'
@@ -17,7 +18,7 @@ def declare(directory: Directory, text: str) -> None:
     """Imports the providers that `text` uses. `$local` and `$ledger` are instances without arguments."""
     plain = [name for name in ("local", "ledger") if f"${name}." in text]
     used = plain + (["lease"] if "lease.#Provider" in text else [])
-    imports = "".join(f'import "pravo.dev/providers/hashicorp/{name}"\n' for name in used)
+    imports = "".join(f'import "pravo.dev/providers/{source(name)}"\n' for name in used)
     instances = "".join(f"${name}: {name}.#Provider\n" for name in plain)
     directory.write("main.cue", f'package estate\nimport "pravo.dev/pravo"\n{imports}{instances}{text}'
                                 "done: pravo.#Output & {value: true}\n")

@@ -109,8 +109,9 @@ VERSION = block('resource "aws_secretsmanager_secret_version" "v"', "secret_stri
 def refuses(root, phrases, files, *options):
     files = files if isinstance(files, dict) else {"main.tf": files}
     project = Sources(root, files)
+    before = project.contents()
     answer = project.check("-fix=secret-in-state", "./...", *options)
-    expect(f"left alone: {phrases}", answer.returncode == 0 and project.contents() == files and any(
+    expect(f"left alone: {phrases}", answer.returncode == 0 and project.contents() == before and any(
         all(phrase in line for phrase in ["not fixed", *phrases.split("|")])
         for line in answer.stderr.splitlines()), answer.stderr[-900:])
 

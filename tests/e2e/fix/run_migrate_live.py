@@ -36,7 +36,8 @@ class Stack(Sources):
 
     def __init__(self, root, name, vault, database):
         self.name, self.vault, self.database = name, vault, database
-        settings = (block("terraform", "required_providers {", 'vault = { source = "hashicorp/vault" }', "}") +
+        settings = (block("terraform", "required_providers {", 'vault = { source = "hashicorp/vault" }',
+                          'postgresql = { source = "cyrilgdn/postgresql" }', "}") +
                     block('provider "postgresql"', f'host = "{servers.HOST}"', f"port = {database.port}",
                           'sslmode = "disable"') +
                     block('variable "name"', f'default = "{name}"') + block('variable "limit"', "default = 5"))

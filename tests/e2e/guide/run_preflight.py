@@ -5,7 +5,7 @@ import pathlib
 import sys
 
 import pages
-from harness import SOURCE, expect_equal, main, mirror_environment, peers
+from harness import SOURCE, expect_equal, main, peers
 from servers import HOST, PostgreSQL
 
 OWNED = "SELECT datname FROM pg_database WHERE datdba::regrole::text = 'orders' ORDER BY 1"
@@ -13,11 +13,7 @@ OWNED = "SELECT datname FROM pg_database WHERE datdba::regrole::text = 'orders' 
 
 def body(directory):
     root = pathlib.Path(directory)
-    environment = mirror_environment(root, {}, "postgresql")
-    # The peers have cyrilgdn/postgresql under another namespace.
-    package = root / "mirror/registry.terraform.io/cyrilgdn/postgresql"
-    package.parent.mkdir(parents=True)
-    package.symlink_to(peers.MIRROR / "registry.terraform.io/hashicorp/postgresql")
+    environment = peers.environment("postgresql")
     with PostgreSQL() as server:
         environment |= {"HOME": str(root), "PGHOST": HOST, "PGPORT": str(server.port), "PGUSER": server.user,
                         "PGPASSWORD": server.password, "PGSSLMODE": "disable"}

@@ -6,15 +6,15 @@ from project_case import ProjectCase, block
 
 
 def requires(arguments):
-    return block("terraform", block("required_providers", f"depot = {{ {arguments} }}"))
+    return block("terraform", block("required_providers", f"fake = {{ {arguments} }}"))
 
 
 class ComputedRequirements(ProjectCase):
-    plugins = {"depot": "FAKE_PLUGIN"}
+    plugins = {"fake": "FAKE_PLUGIN"}
 
     def test_a_local_value_selects_the_version(self):
         self.write(requires("version = local.pin") + block("locals", 'pin = ">= ${var.least}"') +
-                   'variable "least" { default = "0.1" }\nprovider "depot" {}\n')
+                   'variable "least" { default = "0.1" }\nprovider "fake" {}\n')
         self.project.says("init -var least=9.0", ">= 9.0", code=1)
         self.pravoc("init")
         self.assertIn('">= 0.1.0"', self.read(".terraform.lock.hcl"))
@@ -25,8 +25,8 @@ class ComputedRequirements(ProjectCase):
 
     def test_each_call_has_its_own_values(self):
         self.write("".join(block(f'module "{name}"', 'source = "./m"', f'owner = "{name}"') for name in ("one", "two")))
-        self.write("m/main.tf", 'variable "owner" {}\n' + requires('source = "${var.owner}/depot"'))
-        self.project.says("providers", "/one/depot", "/two/depot")
+        self.write("m/main.tf", 'variable "owner" {}\n' + requires('source = "${var.owner}/fake"'))
+        self.project.says("providers", "/one/fake", "/two/fake")
 
     def test_values_that_select_nothing(self):
         for argument, malformed in (("source", "invalid-provider-source"), ("version", "invalid-version-constraint")):

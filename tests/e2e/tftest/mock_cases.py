@@ -1,4 +1,5 @@
 """Modules and test files for the corners of mocks and overrides. The peer decides what their results are."""
+from provider_sources import source
 from suites import block, data, expect, module, output, plan, rule, run, variable, variables
 
 
@@ -25,7 +26,7 @@ def resource(kind, name, /, *items, **arguments):
 
 def requires(*names):
     return block("terraform",
-                 block("required_providers", **{name: f'{{ source = "hashicorp/{name}" }}' for name in names}))
+                 block("required_providers", **{name: f'{{ source = "{source(name)}" }}' for name in names}))
 
 
 def suite(main, *tests, **more):

@@ -30,10 +30,10 @@ int main(int argc, char** argv) {
       registry.add(address, std::move(make), registry.release(address));
     };
     add("hashicorp/fake", [&] { return testing::make_fake_provider(b, log); });
-    add("hashicorp/depot", [] { return sdk::make_provider(testing::define_depot()); });
+    add("acme/depot", [] { return sdk::make_provider(testing::define_depot()); });
     add("hashicorp/echo", [] { return sdk::make_provider(testing::define_echo()); });
     add("hashicorp/lease", [] { return sdk::make_provider(testing::define_lease()); });
-    add("hashicorp/ledger", testing::make_ledger);
+    add("acme/ledger", testing::make_ledger);
     add("hashicorp/safe", [] { return sdk::make_provider(testing::define_safe()); });
   };
   return cli::run_program(session, argc, argv);

@@ -24,7 +24,7 @@ from sampling import is_representative, sample_size
 from waiting import wait_until
 
 ROOTS = ("net", "db", "app")
-HEAD = ('package estate\nimport ("pravo.dev/pravo", "pravo.dev/providers/hashicorp/ledger")\n'
+HEAD = ('package estate\nimport ("pravo.dev/pravo", "pravo.dev/providers/acme/ledger")\n'
         "$ledger: ledger.#Provider\n")
 OPERATIONS = {"create": ["create"], "update": ["update"], "destroy": ["delete"],
               "replace": ["delete", "create", "update"]}

@@ -2,7 +2,7 @@
 from project_case import block
 
 PROTECTED = "lifecycle { prevent_destroy = true }"
-SPECIFICATION = 'package site\nimport "pravo.dev/providers/hashicorp/depot"\n$depot: depot.#Provider\n'
+SPECIFICATION = 'package site\nimport "pravo.dev/providers/acme/depot"\n$depot: depot.#Provider\n'
 
 
 def resource(address, *lines):

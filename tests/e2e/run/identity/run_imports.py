@@ -32,7 +32,7 @@ REFUSED = [
     ('identity = { id = "x" }\n  id = "x"', "[unknown-argument]", "that has `id`"),
 ]
 SPECIFICATION = """package estate
-import "pravo.dev/providers/hashicorp/ledger"
+import "pravo.dev/providers/acme/ledger"
 $ledger: ledger.#Provider
 a: $ledger.#Resource.ledger_account & {label: "found", setting: %d, $import: %s}
 """

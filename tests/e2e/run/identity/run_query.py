@@ -12,7 +12,7 @@ TERRAFORM = peers.optional("terraform-1.15")
 MAIN = """
 terraform {
   required_providers {
-    depot = { source = "hashicorp/depot" }
+    depot = { source = "acme/depot" }
   }
 }
 variable "zone" { default = "main" }

@@ -48,7 +48,7 @@ def history(place):
     for name in "xyz":
         place.write(f"objects/{name}", json.dumps({"id": name, "label": name}))
     schemas = place.json("providers", "schema", "-json")["provider_schemas"]
-    yield "schemas", schemas["registry.terraform.io/hashicorp/ledger"]["resource_identity_schemas"]
+    yield "schemas", schemas["registry.terraform.io/acme/ledger"]["resource_identity_schemas"]
     yield "first plan", place.planned()
     place.run("apply", "saved")
     yield "first state", place.recorded()

@@ -33,7 +33,7 @@ class Guards(Incremental):
 
     def test_a_constraint_of_a_specification(self):
         text = """package site
-import d "pravo.dev/providers/hashicorp/depot"
+import d "pravo.dev/providers/acme/depot"
 $depot: d.#Provider
 flag: $depot.#Resource.depot_item & {name: "flag"}
 _open: flag.contents & !="frozen"

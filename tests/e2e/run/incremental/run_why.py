@@ -8,7 +8,7 @@ from project_case import block
 
 SECRET = "Kw82nVx5TqLr"
 SPECIFICATION = """package estate
-import "pravo.dev/providers/hashicorp/depot"
+import "pravo.dev/providers/acme/depot"
 $depot: depot.#Provider
 %s: $depot.#Resource.depot_blob & {name: "one", %s}
 """

@@ -95,7 +95,7 @@ class ProviderInstances(Case):
 
     def test_nested_modules(self):
         self.here.write("child/child/main.tf", self.here.read("child/main.tf"))
-        self.here.write("child/main.tf", 'terraform {\n required_providers {\n depot = { source = "hashicorp/depot", '
+        self.here.write("child/main.tf", 'terraform {\n required_providers {\n depot = { source = "acme/depot", '
                         "configuration_aliases = [depot.far] }\n }\n}\n" + item("near")
                         + call("c", "count = 1", "providers = { depot = depot.far }"))
         passed = 'providers = { depot = depot.zone[each.key], depot.far = depot.zone[each.value] }'

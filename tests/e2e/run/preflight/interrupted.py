@@ -9,7 +9,7 @@ KILLER = """resource "terraform_data" "killer" {
 """
 MOVED = "moved {\n  from = depot_item.a\n  to   = depot_item.b\n}\n"
 SPECIFICATION = """package estate
-import "pravo.dev/providers/hashicorp/depot"
+import "pravo.dev/providers/acme/depot"
 $depot: depot.#Provider
 %s: $depot.#Resource.depot_item & {name: "unanswered"%s}
 """

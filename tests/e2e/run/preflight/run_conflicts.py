@@ -9,7 +9,7 @@ EXISTS = ("error", "already-exists", "depot_item.a")
 MAY_EXIST = ("warning", "already-exists", "depot_item.a")
 CREATE_FIRST = "lifecycle { create_before_destroy = true }"
 SPECIFICATION = """package estate
-import "pravo.dev/providers/hashicorp/depot"
+import "pravo.dev/providers/acme/depot"
 $depot: depot.#Provider
 site: a: $depot.#Resource.depot_%s & {
     name: "taken"

@@ -10,6 +10,7 @@ import shutil
 import subprocess
 
 from harness import PRAVOC, SOURCE, expect, expect_equal, main, peers
+from provider_sources import source
 
 OUTPUTS = {
     "tunnel": "bastion: Closing complete.*Found the database orders.*No file contains the private key.*1 destroyed",
@@ -27,7 +28,7 @@ def body(directory):
     peers.program("sshd")
     peers.environment(*PROVIDERS)
     shutil.copytree(SOURCE / "docs/examples", top / "examples")
-    for package in (f"mirror/registry.terraform.io/hashicorp/{name}" for name in PROVIDERS):
+    for package in (f"mirror/registry.terraform.io/{source(name)}" for name in PROVIDERS):
         shutil.copytree(peers.DIRECTORY / package, top / package)
     (top / "bin").mkdir()
     shutil.copy(peers.program("vault"), top / "bin")

@@ -1,7 +1,6 @@
 terraform {
   required_providers {
-    # cyrilgdn/postgresql, under the address that its conda-forge package gives it.
-    postgresql = { source = "hashicorp/postgresql" }
+    postgresql = { source = "cyrilgdn/postgresql" }
     vault      = { source = "hashicorp/vault" }
   }
 }
