@@ -22,30 +22,6 @@ using BigNum = std::unique_ptr<BIGNUM, FreeWith<BN_clear_free>>;
 using ParamBuilder = std::unique_ptr<OSSL_PARAM_BLD, FreeWith<OSSL_PARAM_BLD_free>>;
 using Params = std::unique_ptr<OSSL_PARAM, FreeWith<OSSL_PARAM_free>>;
 
-class SshReader {
- public:
-  explicit SshReader(std::string_view bytes) : bytes_(bytes) {}
-
-  // Empty at the end: no field that is needed is empty.
-  std::string_view field() {
-    const uint32_t size = number();
-    if (size > bytes_.size()) bytes_ = {};
-    std::string_view out = bytes_.substr(0, size);
-    bytes_.remove_prefix(out.size());
-    return out;
-  }
-  uint32_t number() {
-    uint32_t value = 0;
-    if (bytes_.size() < 4) bytes_ = {};
-    for (size_t i = 0; i < 4 && !bytes_.empty(); ++i) value = value << 8 | static_cast<unsigned char>(bytes_[i]);
-    bytes_.remove_prefix(std::min<size_t>(4, bytes_.size()));
-    return value;
-  }
-
- private:
-  std::string_view bytes_;
-};
-
 BigNum to_number(std::string_view bytes) {
   return BigNum(
       BN_bin2bn(reinterpret_cast<const unsigned char*>(bytes.data()), static_cast<int>(bytes.size()), nullptr));
@@ -160,6 +136,25 @@ void append_ssh_number(StrBuilder& out, uint32_t number) {
 void append_ssh_field(StrBuilder& out, std::string_view bytes) {
   append_ssh_number(out, static_cast<uint32_t>(bytes.size()));
   out += bytes;
+}
+
+std::string_view SshReader::take(size_t size) {
+  has_failed_ = has_failed_ || size > rest_.size();
+  if (has_failed_) return rest_ = {};
+  const std::string_view out = rest_.substr(0, size);
+  rest_.remove_prefix(size);
+  return out;
+}
+
+uint32_t SshReader::number() {
+  uint32_t value = 0;
+  for (const char byte : take(sizeof value)) value = value << 8 | static_cast<unsigned char>(byte);
+  return value;
+}
+
+uint64_t SshReader::long_number() {
+  const uint64_t high = number();
+  return high << 32 | number();
 }
 
 }  // namespace pravo::functions

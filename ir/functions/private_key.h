@@ -23,4 +23,23 @@ PrivateKey read_private_key(std::string_view text);
 void append_ssh_number(StrBuilder& out, uint32_t number);
 void append_ssh_field(StrBuilder& out, std::string_view bytes);
 
+// Reads such fields. Once one is cut short, every result is empty or zero.
+class SshReader {
+ public:
+  explicit SshReader(std::string_view bytes) : rest_(bytes) {}
+
+  std::string_view take(size_t size);
+  uint32_t number();
+  uint64_t long_number();
+  std::string_view field() { return take(number()); }
+
+  std::string_view rest() const { return rest_; }
+  // Whether all bytes were read, and none was missing.
+  bool is_complete() const { return rest_.empty() && !has_failed_; }
+
+ private:
+  std::string_view rest_;
+  bool has_failed_ = false;
+};
+
 }  // namespace pravo::functions
