@@ -8,6 +8,8 @@
 
 #include "ir/base/check.h"
 #include "ir/base/duration.h"
+#include "runtime/ssh/certificate_scan.h"
+#include "runtime/ssh/host_check.h"
 #include "runtime/ssh/login.h"
 #include "runtime/ssh/stream.h"
 
@@ -57,9 +59,7 @@ class Connector {
         continue;
       }
       std::unique_ptr<Session> session;
-      started_ = Clock::now();
-      result = open_transport(target, bastion, session);
-      if (!result) result = shake_hands(*session, target, [this] { return check_handshake(); });
+      result = open_verified(target, bastion, session);
       if (!result) result = authenticate(*session, credentials, identity, check_);
       if (!result) out = std::move(session);
       if (!result || result->kind != Kind::Rejected) break;
@@ -67,7 +67,39 @@ class Connector {
     return result;
   }
 
+  Status open_verified(Target& target, Target* bastion, std::unique_ptr<Session>& out) {
+    HostKeys expected;
+    if (Status failure = open_transport(target, bastion, out)) return failure;
+    if (Status failure = expected_host_keys(target, expected)) return failure;
+    const size_t listed = expected.keys.size();
+    Status failure = verify_host(target, bastion, *out, expected);
+    // A certificate has vouched for another key of the server.
+    if (failure && expected.keys.size() > listed) {
+      failure = open_transport(target, bastion, out);
+      if (!failure) failure = verify_host(target, bastion, *out, expected);
+    }
+    return failure;
+  }
+
+  Status verify_host(Target& target, Target* bastion, Session& session, HostKeys& expected) {
+    PublicKey presented;
+    if (Status failure = shake_hands(session, target, expected, check_handshake_, presented)) return failure;
+    const auto get_certificate = [&](std::optional<Certificate>& certificate) {
+      std::unique_ptr<Session> second;
+      const Status failure = open_transport(target, bastion, second);
+      return failure ? failure : scan_certificate(*second, presented.type(), check_handshake_, certificate);
+    };
+    if (Status failure = check_host_key(target, presented, get_certificate, expected)) return failure;
+    if (target.trust == HostTrust::Any && !expected.is_fixed) return {};
+    std::erase(expected.keys, presented);
+    expected.keys.insert(expected.keys.begin(), presented);
+    expected.is_fixed = true;
+    target.accepted_keys = expected;
+    return {};
+  }
+
   Status open_transport(const Target& target, Target* bastion, std::unique_ptr<Session>& out) {
+    started_ = Clock::now();
     Socket socket;
     Session::Carrier carrier;
     Status failure = bastion == nullptr ? dial(target.address, options_.is_cancelled, socket)
@@ -114,6 +146,7 @@ class Connector {
   const ConnectOptions& options_;
   const Clock::time_point deadline_ = Clock::now() + options_.timeout;
   const std::function<Status()> check_ = [this] { return check(); };
+  const std::function<Status()> check_handshake_ = [this] { return check_handshake(); };
   Clock::time_point started_;  // of the current connection
   std::chrono::seconds handshake_limit_ = kMinAttempt;
   std::set<std::string> told_;

@@ -18,7 +18,7 @@ struct ConnectOptions {
   std::function<void(std::string)> progress;  // gets each line once
 };
 
-// `bastion` may be null. Both targets learn their host keys, as in shake_hands().
+// `bastion` may be null. No credential is sent before the host key is accepted. Both targets get `accepted_keys`.
 Status connect(Target& target, Target* bastion, const ConnectOptions& options, std::unique_ptr<Session>& out);
 
 }  // namespace pravo::ssh

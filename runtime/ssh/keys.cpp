@@ -6,7 +6,6 @@
 #include <array>
 #include <memory>
 
-#include <fmt/format.h>
 #include <llvm/ADT/StringExtras.h>
 
 #include "ir/base/check.h"
@@ -96,13 +95,14 @@ Str key_for_libssh(std::string_view text, const std::string& passphrase) {
 }
 
 // Reads "[HOST] TYPE BASE64 [COMMENT]".
-Key read_key_line(std::string_view line, decltype(&::ssh_pki_import_pubkey_base64) import_base64) {
+Key read_certificate_line(std::string_view line) {
   llvm::SmallVector<llvm::StringRef> fields;
   llvm::SplitString(line, fields);
   for (size_t at = 0; at < 2 && at + 1 < fields.size(); ++at) {
     const ssh_keytypes_e type = libssh().ssh_key_type_from_name(fields[at].str().c_str());
     ssh_key key = nullptr;
-    if (type != SSH_KEYTYPE_UNKNOWN && import_base64(fields[at + 1].str().c_str(), type, &key) == SSH_OK)
+    if (type != SSH_KEYTYPE_UNKNOWN &&
+        libssh().ssh_pki_import_cert_base64(fields[at + 1].str().c_str(), type, &key) == SSH_OK)
       return Key(key);
   }
   return nullptr;
@@ -127,8 +127,7 @@ Status read_identity(const Credentials& credentials, Key& out) {
   }
   out.reset(key);
   if (credentials.certificate.empty()) return {};
-  const Key certificate =
-      read_key_line(without_byte_order_mark(credentials.certificate), libssh().ssh_pki_import_cert_base64);
+  const Key certificate = read_certificate_line(without_byte_order_mark(credentials.certificate));
   if (!certificate || libssh().ssh_pki_copy_cert_to_privkey(certificate.get(), key) != SSH_OK)
     return Failure{Failure::Kind::BadCredentials,
                    "the configured certificate is malformed, or does not match the private key",
@@ -136,27 +135,12 @@ Status read_identity(const Credentials& credentials, Key& out) {
   return {};
 }
 
-std::vector<Key> read_host_keys(std::string_view text) {
-  llvm::SmallVector<llvm::StringRef> lines;
-  llvm::SplitString(without_byte_order_mark(text), lines, "\r\n");
-  std::vector<Key> keys;
-  for (llvm::StringRef line : lines) {
-    line = line.trim();
-    if (line.empty() || line.front() == '#') continue;
-    if (line.front() == '@' || !keys.emplace_back(read_key_line(line, libssh().ssh_pki_import_pubkey_base64)))
-      return {};
-  }
-  return keys;
-}
-
-std::string key_type(const Key& key) { return libssh().ssh_key_type_to_char(libssh().ssh_key_type(key.get())); }
-
-std::string public_key_text(const Key& key) {
+PublicKey export_public_key(const Key& key) {
   char* base64 = nullptr;
   PRAVOC_CHECK(libssh().ssh_pki_export_pubkey_base64(key.get(), &base64) == SSH_OK);
-  std::string text = fmt::format("{} {}", key_type(key), base64);
+  PublicKey out{std::string(decode_base64(base64).value_or(Str()).view())};
   libssh().ssh_string_free_char(base64);
-  return text;
+  return out;
 }
 
 }  // namespace pravo::ssh

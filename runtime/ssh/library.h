@@ -33,21 +33,16 @@ namespace pravo::ssh {
   X(ssh_get_poll_flags)              \
   X(ssh_get_server_publickey)        \
   X(ssh_get_status)                  \
-  X(ssh_key_cmp)                     \
   X(ssh_key_free)                    \
-  X(ssh_key_type)                    \
   X(ssh_key_type_from_name)          \
-  X(ssh_key_type_to_char)            \
   X(ssh_new)                         \
   X(ssh_options_set)                 \
   X(ssh_pki_copy_cert_to_privkey)    \
   X(ssh_pki_export_pubkey_base64)    \
   X(ssh_pki_import_cert_base64)      \
   X(ssh_pki_import_privkey_base64)   \
-  X(ssh_pki_import_pubkey_base64)    \
   X(ssh_remove_channel_callbacks)    \
   X(ssh_send_keepalive)              \
-  X(ssh_session_is_known_server)     \
   X(ssh_set_blocking)                \
   X(ssh_set_channel_callbacks)       \
   X(ssh_set_counters)                \

@@ -1,9 +1,12 @@
 #include "runtime/ssh/login.h"
 
-#include <algorithm>
 #include <cstdlib>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <llvm/ADT/STLExtras.h>
+
+#include "runtime/ssh/certificate.h"
 
 namespace pravo::ssh {
 
@@ -15,55 +18,43 @@ constexpr const char* kCiphers =
 constexpr int kMaxPromptRounds = 10;
 
 // A server has several keys, and presents the first type that the client asks for.
-std::string host_key_algorithms(const std::vector<Key>& keys) {
-  std::string out;
-  for (const Key& key : keys) {
-    const std::string type = key_type(key);
-    out += (out.empty() ? "" : ",") + (type == "ssh-rsa" ? "rsa-sha2-512,rsa-sha2-256,ssh-rsa" : type);
+std::string host_key_algorithms(const Target& target, const HostKeys& expected) {
+  std::vector<std::string_view> out;
+  const auto add = [&](std::string_view name) {
+    if (!llvm::is_contained(out, name)) out.push_back(name);
+  };
+  for (const PublicKey& key : expected.keys) {
+    llvm::for_each(signature_algorithms(key.type()), add);
+    // Terraform also connects to an old server that signs with SHA-1.
+    if (!target.host_key.empty() && key.type() == "ssh-rsa") add("ssh-rsa");
   }
-  return out;
+  for (const std::string_view type : kHostKeyTypes) llvm::for_each(signature_algorithms(type), add);
+  return fmt::format("{}", fmt::join(out, ","));
 }
 
-Status set_options(Session& session, const Target& target, const std::vector<Key>& host_keys) {
+Status set_options(Session& session, const Target& target, const HostKeys& expected) {
   const auto set = [&](ssh_options_e name, const void* value) {
     return libssh().ssh_options_set(session.get(), name, value) == SSH_OK;
   };
   const bool reads_config = false;
   // libssh would take the home directory from the password file.
   if (const char* home = std::getenv("HOME")) set(SSH_OPTIONS_SSH_DIR, fmt::format("{}/.ssh", home).c_str());
-  if (set(SSH_OPTIONS_PROCESS_CONFIG, &reads_config) && set(SSH_OPTIONS_HOST, target.address.host.c_str()) &&
-      set(SSH_OPTIONS_PORT, &target.address.port) && set(SSH_OPTIONS_USER, target.user.c_str()) &&
-      set(SSH_OPTIONS_CIPHERS_C_S, kCiphers) && set(SSH_OPTIONS_CIPHERS_S_C, kCiphers) &&
-      (host_keys.empty() || set(SSH_OPTIONS_HOSTKEYS, host_key_algorithms(host_keys).c_str())))
+  // libssh would reorder the host key algorithms by its own reading of known_hosts.
+  if (set(SSH_OPTIONS_KNOWNHOSTS, "/dev/null") && set(SSH_OPTIONS_GLOBAL_KNOWNHOSTS, "/dev/null") &&
+      set(SSH_OPTIONS_PROCESS_CONFIG, &reads_config) && set(SSH_OPTIONS_HOST, target.address.host.c_str()) &&
+      set(SSH_OPTIONS_USER, target.user.c_str()) && set(SSH_OPTIONS_CIPHERS_C_S, kCiphers) &&
+      set(SSH_OPTIONS_CIPHERS_S_C, kCiphers) &&
+      set(SSH_OPTIONS_HOSTKEYS, host_key_algorithms(target, expected).c_str()))
     return {};
-  return Failure{Failure::Kind::Permanent, "the host, the user name or the type of the host key is invalid"};
+  return Failure{Failure::Kind::Permanent, "the host or the user name is invalid"};
 }
 
-Failure wrong_host_key() {
-  return {Failure::Kind::Permanent,
-          "the host key does not match the expected one; the connection may have been intercepted",
-          "if the machine was replaced, configure its new host key"};
-}
-
-Status check_known_hosts(Session& session, HostTrust trust) {
-  switch (libssh().ssh_session_is_known_server(session.get())) {
-    case SSH_KNOWN_HOSTS_OK:
-      return {};
-    case SSH_KNOWN_HOSTS_CHANGED:
-    case SSH_KNOWN_HOSTS_OTHER:
-      return Failure{Failure::Kind::Permanent,
-                     "the host key does not match the one in known_hosts; the connection may have been intercepted",
-                     "if the machine was replaced, remove its line from known_hosts, or set `host_key`"};
-    case SSH_KNOWN_HOSTS_UNKNOWN:
-    case SSH_KNOWN_HOSTS_NOT_FOUND:
-      if (trust == HostTrust::KnownOrNew) return {};
-      return Failure{Failure::Kind::Permanent, "the host key is not in known_hosts",
-                     "set `host_key` to the output of `ssh-keyscan`, or trust the first key of a new machine with "
-                     "`accept_new_host_key = true`; `@cert-authority` lines are not supported"};
-    case SSH_KNOWN_HOSTS_ERROR:
-      break;
-  }
-  return Failure{Failure::Kind::Permanent, "cannot read known_hosts", "repair that file, or set `host_key`"};
+// libssh's error lists the algorithms of both sides, and ours include no certificate.
+Failure key_exchange_failure(const std::string& error) {
+  if (error.find(kCertificateSuffix) == std::string::npos) return {Failure::Kind::Permanent, error};
+  return {Failure::Kind::Permanent, "the host offers its key only with a certificate, which libssh cannot negotiate",
+          "add the plain algorithm, such as ssh-ed25519, to the server's `HostKeyAlgorithms`; the certificate is "
+          "still checked"};
 }
 
 // Some servers ask for the password as a question.
@@ -89,11 +80,8 @@ std::string advice_after_rejection(const Credentials& credentials) {
 
 }  // namespace
 
-Status shake_hands(Session& session, Target& target, const std::function<Status()>& check) {
-  const std::vector<Key> expected = read_host_keys(target.host_key);
-  if (expected.empty() && !target.host_key.empty())
-    return Failure{Failure::Kind::Permanent, "the configured host key is not a valid public key",
-                   "use the contents of the server's `.pub` file, or the output of `ssh-keyscan`"};
+Status shake_hands(Session& session, const Target& target, const HostKeys& expected,
+                   const std::function<Status()>& check, PublicKey& presented) {
   if (Status failure = set_options(session, target, expected)) return failure;
   int answer = SSH_AGAIN;
   if (Status failure =
@@ -102,18 +90,9 @@ Status shake_hands(Session& session, Target& target, const std::function<Status(
   ssh_key received = nullptr;
   if (answer != SSH_OK || libssh().ssh_get_server_publickey(session.get(), &received) != SSH_OK) {
     const std::string error = session.error();
-    if (!error.starts_with("kex error")) return session.loss();
-    if (!expected.empty() && error.find("host key") != std::string::npos) return wrong_host_key();
-    return Failure{Failure::Kind::Permanent, error};
+    return error.starts_with("kex error") ? key_exchange_failure(error) : session.loss();
   }
-  const Key presented(received);
-  const auto matches = [&](const Key& key) {
-    return libssh().ssh_key_cmp(key.get(), received, SSH_KEY_CMP_PUBLIC) == 0;
-  };
-  if (!expected.empty()) return std::ranges::any_of(expected, matches) ? Status() : wrong_host_key();
-  if (target.trust == HostTrust::Any) return {};
-  if (Status failure = check_known_hosts(session, target.trust)) return failure;
-  target.host_key = public_key_text(presented);
+  presented = export_public_key(Key(received));
   return {};
 }
 

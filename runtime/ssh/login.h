@@ -1,4 +1,4 @@
-// The start of a session: key exchange, verification of the host key, and authentication.
+// The start of a session: key exchange and authentication.
 #pragma once
 
 #include <functional>
@@ -8,9 +8,10 @@
 
 namespace pravo::ssh {
 
-// No credential is sent before the host key is accepted. That key becomes the target's `host_key`, so later sessions
-// accept no other, unless the target trusts any. `check` can end each wait.
-Status shake_hands(Session& session, Target& target, const std::function<Status()>& check);
+// Exchanges keys, and asks first for a host key of a type that `expected` has. The caller must check `presented` before
+// it authenticates. `check` can end each wait.
+Status shake_hands(Session& session, const Target& target, const HostKeys& expected,
+                   const std::function<Status()>& check, PublicKey& presented);
 
 // `identity` is the result of read_identity().
 Status authenticate(Session& session, const Credentials& credentials, const Key& identity,

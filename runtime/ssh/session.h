@@ -31,6 +31,8 @@ class Session {
   Session& operator=(const Session&) = delete;
 
   ssh_session get() const { return session_; }
+  // For a caller that talks to the server by itself, in place of libssh.
+  int socket() const { return socket_.get(); }
   // From now on wait() passes packets to the channels, and sends keep-alives.
   void logged_in();
 

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "runtime/ssh/known_hosts.h"
+
 namespace pravo::ssh {
 
 using Clock = std::chrono::steady_clock;
@@ -39,6 +41,7 @@ struct Target {
   std::vector<Credentials> credentials;
   std::string host_key;  // lines of `.pub` files or of `ssh-keyscan`
   HostTrust trust = HostTrust::Known;
+  std::optional<HostKeys> accepted_keys;  // set by connect(), so that no later connection takes the host for new
   std::chrono::milliseconds max_silence = std::chrono::minutes(2);
 };
 

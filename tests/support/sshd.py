@@ -17,10 +17,16 @@ USER, PASSWORD = "not really my username", "not really my password"
 PAM = "auth required pam_unix.so\naccount required pam_permit.so\nsession required pam_permit.so\n"
 
 
+def with_mounts(mounts):
+    """The start of a command that alone sees each file or directory of `mounts` at the path that it maps to."""
+    script = " && ".join([*(f"mount --bind {own} {name}" for own, name in mounts.items()), 'exec "$@"'])
+    return ["unshare", "--mount", "sh", "-c", script, "sh"]
+
+
 class Server:
     """`asks`: it does not take a password by itself, but asks questions, of which the password is the answer."""
 
-    def __init__(self, directory, port=None, asks=False, settings=""):
+    def __init__(self, directory, port=None, asks=False, settings="", host_keys=()):
         self.path = pathlib.Path(directory) / ("asking-server" if asks else "server")
         self.path.mkdir()
         for name in ("host", "user", "other"):
@@ -34,9 +40,10 @@ class Server:
         self.has_passwords = subprocess.run(self.with_user(["true"]), stderr=subprocess.DEVNULL, check=False).returncode == 0
         if not self.has_passwords:
             print("skipped: logins by password, which need root and a mount namespace")
+        key_lines = "\n".join(f"HostKey {key}" for key in host_keys or [self.path / "host"])
         (self.path / "config").write_text(f"""
 ListenAddress 127.0.0.1:{self.port}
-HostKey {self.path}/host
+{key_lines}
 AuthorizedKeysFile {self.path}/authorized
 PidFile none
 StrictModes no
@@ -64,15 +71,15 @@ LoginGraceTime 300
         users = pathlib.Path("/etc/passwd").read_text(encoding="utf-8")
         files = {"/etc/passwd": f"{users}{USER}:x:54321:54321::/tmp:/bin/sh\n",
                  "/etc/shadow": f"{getpass.getuser()}:*:19000::::::\n{USER}:{known.stdout.strip()}:19000::::::\n"}
-        mounts = []
+        mounts = {}
         for name, text in files.items():
             own = self.path / pathlib.Path(name).name
             own.write_text(text, encoding="utf-8")
-            mounts.append(f"mount --bind {own} {name}")
+            mounts[own] = name
         (self.path / "pam").write_text(PAM)
         if pathlib.Path("/etc/pam.d/sshd").exists():
-            mounts.append(f"mount --bind {self.path}/pam /etc/pam.d/sshd")
-        return ["unshare", "--mount", "sh", "-c", " && ".join([*mounts, 'exec "$@"']), "sh", *command]
+            mounts[self.path / "pam"] = "/etc/pam.d/sshd"
+        return [*with_mounts(mounts), *command]
 
     def stop(self):
         self.process.terminate()
