@@ -15,6 +15,8 @@ namespace {
 // libssh's default ciphers, with those first that processors accelerate.
 constexpr const char* kCiphers =
     "aes256-gcm@openssh.com,aes128-gcm@openssh.com,chacha20-poly1305@openssh.com,aes256-ctr,aes192-ctr,aes128-ctr";
+// libssh gets a connected socket and needs no name. It would refuse one with an underscore.
+constexpr const char* kPlaceholderHost = "host";
 constexpr int kMaxPromptRounds = 10;
 
 // A server has several keys, and presents the first type that the client asks for.
@@ -41,12 +43,12 @@ Status set_options(Session& session, const Target& target, const HostKeys& expec
   if (const char* home = std::getenv("HOME")) set(SSH_OPTIONS_SSH_DIR, fmt::format("{}/.ssh", home).c_str());
   // libssh would reorder the host key algorithms by its own reading of known_hosts.
   if (set(SSH_OPTIONS_KNOWNHOSTS, "/dev/null") && set(SSH_OPTIONS_GLOBAL_KNOWNHOSTS, "/dev/null") &&
-      set(SSH_OPTIONS_PROCESS_CONFIG, &reads_config) && set(SSH_OPTIONS_HOST, target.address.host.c_str()) &&
+      set(SSH_OPTIONS_PROCESS_CONFIG, &reads_config) && set(SSH_OPTIONS_HOST, kPlaceholderHost) &&
       set(SSH_OPTIONS_USER, target.user.c_str()) && set(SSH_OPTIONS_CIPHERS_C_S, kCiphers) &&
       set(SSH_OPTIONS_CIPHERS_S_C, kCiphers) &&
       set(SSH_OPTIONS_HOSTKEYS, host_key_algorithms(target, expected).c_str()))
     return {};
-  return Failure{Failure::Kind::Permanent, "the host or the user name is invalid"};
+  return Failure{Failure::Kind::Permanent, "libssh does not accept the user name or the algorithms"};
 }
 
 // libssh's error lists the algorithms of both sides, and ours include no certificate.

@@ -65,13 +65,19 @@ class HostCase(unittest.TestCase):
         self.assertIn(answer.returncode, (0, 1), answer.stderr)
         return " ".join(answer.stderr.split()) if answer.returncode else ""
 
-    def tunnel(self, server, home, prefix=(), port=None, **arguments):
+    def tunnel(self, server, home, /, prefix=(), port=None, **arguments):
         block = tunnel_block(server, port or server.port, {"self": server.port}, **{"host_key": "null"} | arguments)
         logins = server.said().count("Accepted")
         errors = self.pravoc(home, block, "plan", "-eager-ephemeral", prefix=prefix)
         if errors:
             self.assertEqual(server.said().count("Accepted"), logins, "it logged in before it refused")
         return errors
+
+    def provision(self, server, more, host="127.0.0.1", **options):
+        connection = server.connection(more).replace("60s", "2s").replace("127.0.0.1", host, 1)
+        script = 'provisioner "remote-exec" { inline = ["true"] }'
+        resource = f'resource "terraform_data" "a" {{{connection}{script}\n}}\n'
+        return self.pravoc(self.directory(), resource, "apply", "-auto-approve", **options)
 
     def ssh_connects(self, server, home, accepts_new):
         options = {"BatchMode": "yes", "UpdateHostKeys": "no", "IdentityAgent": "none",

@@ -142,12 +142,6 @@ class KnownHosts(CertificateCase):
 
 
 class HostKeyArgument(CertificateCase):
-    def provision(self, server, more, program=None):
-        home = self.directory()
-        resource = ('resource "terraform_data" "machine" {\n' + server.connection(more).replace("60s", "2s")
-                    + 'provisioner "remote-exec" { inline = ["true"] }\n}\n')
-        return self.pravoc(home, resource, "apply", "-auto-approve", program=program)
-
     def test_tunnels_and_provisioners_agree_with_terraform(self):
         valid, expired = self.certified(), self.certified(options=["-h", "-V", "-2h:-1h"])
         for server, key, error in ((valid, "ca", ""), (valid, "other", "does not match the expected one"),
@@ -157,7 +151,7 @@ class HostKeyArgument(CertificateCase):
                 for errors in (self.tunnel(server, self.directory(), host_key=key),
                                self.provision(server, f"host_key = {key}")):
                     self.assertTrue(error in errors if error else not errors, errors)
-                errors = self.provision(server, f"host_key = {key}", peers.program("terraform"))
+                errors = self.provision(server, f"host_key = {key}", program=peers.program("terraform"))
                 self.assertEqual(bool(errors), bool(error), errors)
 
     def test_the_key_itself_needs_no_certificate(self):

@@ -60,6 +60,11 @@ class KnownHosts(HostCase):
     def home_with(self, text):
         return self.home(self.fill(text, self.sshd))
 
+    def require_mounts(self):
+        if subprocess.run([*with_mounts({self.keys: "/etc/ssh"}), "true"], capture_output=True).returncode:
+            print("skipped: own files in /etc, which need root and a mount namespace")
+            self.skipTest("no mount namespace")
+
     def test_the_pinned_key_decides(self):
         for text in PINS:
             with self.subTest(text):
@@ -98,8 +103,7 @@ class KnownHosts(HostCase):
         self.expect(self.sshd, self.directory(), "new")
 
     def test_global_files(self):
-        if subprocess.run([*with_mounts({self.keys: "/etc/ssh"}), "true"], capture_output=True).returncode:
-            return print("skipped: the global files, which need root and a mount namespace")
+        self.require_mounts()
         for name, text, own, verdict in (("ssh_known_hosts", "HOST\t<host>\r\n", "HOST <other>\n", "known"),
                                          ("ssh_known_hosts", "@revoked * <host>\n", "HOST <host>\n", "refused"),
                                          ("ssh_known_hosts2", "HOST <other>\n", "", "refused")):
@@ -108,6 +112,15 @@ class KnownHosts(HostCase):
                 (home / "etc").mkdir()
                 (home / "etc" / name).write_text(self.fill(text, self.sshd))
                 self.expect(self.sshd, home, verdict, prefix=with_mounts({home / "etc": "/etc/ssh"}))
+
+    def test_a_name_with_an_underscore(self):
+        self.require_mounts()
+        home = self.home_with("[WEB_1]:PORT <host>\n")
+        (home / "hosts").write_text("127.0.0.1 web_1\n")
+        prefix = with_mounts({home / "hosts": "/etc/hosts"})
+        self.assertEqual(self.tunnel(self.sshd, home, prefix, server=f'"Web_1:{self.sshd.port}"'), "")
+        for more in ("", 'bastion_host = "web_1"'):
+            self.assertEqual(self.provision(self.sshd, more, host="127.0.0.1" if more else "web_1", prefix=prefix), "")
 
 
 if __name__ == "__main__":
