@@ -106,6 +106,7 @@ ssh::Target Remote::target(bool bastion) const {
   login.private_key = text_or(c, "private_key", "");
   login.certificate = text_or(c, "certificate", "");
   out.host_key = text_or(c, "host_key", "");
+  if (login.private_key.empty() && given(c, "private_key") != nullptr) out.empty_key_argument = "private_key";
   if (!bastion) return out;
   // What the bastion has no value of its own for is as for the machine behind it.
   out.address.host = host("bastion_host");
@@ -116,6 +117,10 @@ ssh::Target Remote::target(bool bastion) const {
   // A certificate belongs to one key.
   login.certificate = setting_or(c, "bastion_certificate", key == login.private_key ? login.certificate : "");
   login.private_key = key;
+  if (!key.empty())
+    out.empty_key_argument.clear();
+  else if (given(c, "bastion_private_key") != nullptr)
+    out.empty_key_argument = "bastion_private_key";
   // OpenTofu checks the bastion against `host_key`. That matters for a password, which an impostor would learn.
   out.host_key = setting_or(c, "bastion_host_key", login.password.empty() ? "" : out.host_key);
   return out;

@@ -60,7 +60,7 @@ class Connector {
       }
       std::unique_ptr<Session> session;
       result = open_verified(target, bastion, session);
-      if (!result) result = authenticate(*session, credentials, identity, check_);
+      if (!result) result = authenticate(*session, target, credentials, identity, check_);
       if (!result) out = std::move(session);
       if (!result || result->kind != Kind::Rejected) break;
     }

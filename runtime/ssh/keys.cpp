@@ -113,6 +113,9 @@ Key read_certificate_line(std::string_view line) {
 Status read_identity(const Credentials& credentials, Key& out) {
   if (credentials.private_key.empty()) return {};
   const std::string_view written = without_byte_order_mark(credentials.private_key);
+  // `echo "$UNSET" >key` writes a line end.
+  if (llvm::StringRef(written).trim().empty())
+    return Failure{Failure::Kind::BadCredentials, "the configured private key is empty", kEmptyKeyAdvice};
   const Str text = key_for_libssh(written, credentials.passphrase);
   ssh_key key = nullptr;
   // Given a null passphrase, OpenSSL would prompt for one on the terminal.

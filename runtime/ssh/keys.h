@@ -13,6 +13,8 @@ struct FreeKey {
 };
 using Key = std::unique_ptr<ssh_key_struct, FreeKey>;
 
+inline constexpr const char* kEmptyKeyAdvice = "check that the variable, file or CI secret with the key is set";
+
 // The private key with its certificate. `out` stays empty if the credentials have no key.
 Status read_identity(const Credentials& credentials, Key& out);
 

@@ -80,6 +80,13 @@ std::string advice_after_rejection(const Credentials& credentials) {
   return "check the user name and the credentials; the server's log has the reason";
 }
 
+Failure rejection(const Target& target, const std::string& reason, const std::string& advice) {
+  if (target.empty_key_argument.empty()) return {Failure::Kind::Rejected, "authentication failed: " + reason, advice};
+  return {Failure::Kind::Rejected,
+          fmt::format("authentication failed: `{}` is empty, and {}", target.empty_key_argument, reason),
+          kEmptyKeyAdvice};
+}
+
 }  // namespace
 
 Status shake_hands(Session& session, const Target& target, const HostKeys& expected,
@@ -98,7 +105,7 @@ Status shake_hands(Session& session, const Target& target, const HostKeys& expec
   return {};
 }
 
-Status authenticate(Session& session, const Credentials& credentials, const Key& identity,
+Status authenticate(Session& session, const Target& target, const Credentials& credentials, const Key& identity,
                     const std::function<Status()>& check) {
   ssh_session handle = session.get();
   int rounds = 0;
@@ -117,16 +124,17 @@ Status authenticate(Session& session, const Credentials& credentials, const Key&
     if (session.is_lost()) {
       // A server says goodbye after too many attempts. Any other loss says nothing about the credentials.
       if (session.error().find("SSH_MSG_DISCONNECT") == std::string::npos) return session.loss();
-      return Failure{Failure::Kind::Rejected, "authentication failed: " + session.error()};
+      return rejection(target, session.error(), "");
     }
     if (failure) return failure;
     if (answer != SSH_AUTH_SUCCESS) continue;
     session.logged_in();
     return {};
   }
-  return Failure{Failure::Kind::Rejected,
-                 "authentication failed: the host accepted no configured key, agent identity or password",
-                 advice_after_rejection(credentials)};
+  return rejection(target,
+                   target.empty_key_argument.empty() ? "the host accepted no configured key, agent identity or password"
+                                                     : "the host accepted no other login",
+                   advice_after_rejection(credentials));
 }
 
 }  // namespace pravo::ssh

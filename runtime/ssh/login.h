@@ -14,7 +14,7 @@ Status shake_hands(Session& session, const Target& target, const HostKeys& expec
                    const std::function<Status()>& check, PublicKey& presented);
 
 // `identity` is the result of read_identity().
-Status authenticate(Session& session, const Credentials& credentials, const Key& identity,
+Status authenticate(Session& session, const Target& target, const Credentials& credentials, const Key& identity,
                     const std::function<Status()>& check);
 
 }  // namespace pravo::ssh

@@ -39,7 +39,8 @@ struct Target {
   std::string user;
   // Each gets its own connection, because servers limit the attempts of one.
   std::vector<Credentials> credentials;
-  std::string host_key;  // lines of `.pub` files or of `ssh-keyscan`
+  std::string empty_key_argument;  // a private key that was given as "", which may explain a rejected login
+  std::string host_key;            // lines of `.pub` files or of `ssh-keyscan`
   HostTrust trust = HostTrust::Known;
   std::optional<HostKeys> accepted_keys;  // set by connect(), so that no later connection takes the host for new
   std::chrono::milliseconds max_silence = std::chrono::minutes(2);

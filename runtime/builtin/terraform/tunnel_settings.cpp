@@ -27,10 +27,9 @@ class TunnelReader {
     target.host_key = text(config_, "host_key");
     if (flag(config_, "accept_new_host_key")) target.trust = ssh::HostTrust::KnownOrNew;
     // A failed `ssh-keyscan` leaves an empty file, and the configuration would still look as if it had a fixed key.
-    if (target.trust == ssh::HostTrust::KnownOrNew && target.host_key.empty() &&
-        config_.find("host_key")->kind() == ValueKind::String)
+    if (target.trust == ssh::HostTrust::KnownOrNew && is_empty_string(config_, "host_key"))
       refuse("host_key", "it is empty, so any key would be accepted; if you mean that, use null");
-    target.credentials = credentials();
+    read_credentials(target);
     target.max_silence = duration("keepalive_timeout", std::chrono::seconds(1)).value_or(target.max_silence);
     out.timeout = duration("timeout", {});
     out.ports = ports();
@@ -43,6 +42,10 @@ class TunnelReader {
   static std::string text(const Value& object, std::string_view name) {
     const Value& value = *object.find(name);
     return value.kind() == ValueKind::String ? std::string(value.as_string()) : std::string();
+  }
+
+  static bool is_empty_string(const Value& object, std::string_view name) {
+    return object.find(name)->kind() == ValueKind::String && text(object, name).empty();
   }
 
   static bool flag(const Value& object, std::string_view name) {
@@ -65,8 +68,8 @@ class TunnelReader {
     return parsed;
   }
 
-  std::vector<ssh::Credentials> credentials() {
-    std::vector<ssh::Credentials> out;
+  void read_credentials(ssh::Target& target) {
+    std::vector<ssh::Credentials>& out = target.credentials;
     const Value& methods = *config_.find("auth_methods");
     for (size_t i = 0; methods.is_compound() && i < methods.length(); ++i) {
       const Value& method = methods.element(i);
@@ -74,6 +77,7 @@ class TunnelReader {
       if (!method.is_compound()) continue;
       out.push_back({text(method, "private_key"), text(method, "passphrase"), text(method, "certificate"),
                      text(method, "password"), flag(method, "agent")});
+      if (is_empty_string(method, "private_key")) target.empty_key_argument = "private_key";
       for (const char* name : {"passphrase", "certificate"})
         if (!text(method, name).empty() && is_known(method, "private_key") && out.back().private_key.empty())
           messages_
@@ -83,7 +87,6 @@ class TunnelReader {
     }
     if (out.empty() && methods.is_wholly_known())
       refuse("auth_methods", "no authentication method: specify a password, a private key or the SSH agent");
-    return out;
   }
 
   std::vector<TunnelSettings::Port> ports() {

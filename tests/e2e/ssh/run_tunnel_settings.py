@@ -36,6 +36,27 @@ class Logins(SshCase):
             apply = self.apply(self.block(auth_methods=methods) + HOLDER, **variables)
             self.assertIn("Skipping an authentication method: cannot read", apply.finish())
 
+    def test_an_empty_key_is_named_if_no_other_login_works(self):
+        for methods in ('{ private_key = "" }', '{ private_key = "" }, { password = "wrong" }'):
+            self.assertIn("`private_key` is empty", self.tunnel(auth_methods=f"[{methods}]").finish(1))
+        self.assertIn("private key is empty", self.tunnel(auth_methods='[{ private_key = "\\n" }]').finish(1))
+        self.assertNotIn("empty", self.tunnel(auth_methods=f"[{self.method('other')}]").finish(1))
+        self.assertNotIn("empty", self.tunnel(auth_methods=f'[{{ private_key = "" }}, {self.method("user")}]').finish())
+
+    def test_an_empty_key_of_a_provisioner(self):
+        def provision(more, **variables):
+            connection = self.sshd.connection(more, key=None).replace("60s", "1s")
+            return self.apply(f'resource "terraform_data" "a" {{{connection}'
+                              'provisioner "remote-exec" { inline = ["true"] }\n}\n', **variables)
+
+        self.assertRegex(provision('private_key = ""').finish(1), "error: .*`private_key` is empty")
+        bastion = 'bastion_host = "127.0.0.1"\nbastion_private_key = '
+        self.assertIn("bastion host: authentication failed: `bastion_private_key` is empty",
+                      provision(bastion + '""').finish(1))
+        self.assertNotIn("empty", provision(f'private_key = ""\n{bastion}file("{self.sshd.path}/other")').finish(1))
+        with Agent(self.sshd.path / "user") as variables:
+            self.assertNotIn("empty", provision('private_key = ""', **variables).finish())
+
     def test_an_unknown_attribute_is_named(self):
         output = self.tunnel(auth_methods=f"[{self.method('user', certficate='x')}]").finish()
         self.assertIn("certficate`: this attribute is not supported", output)
