@@ -177,6 +177,12 @@ ProvisionerResult Remote::run(const std::string& what, const std::string& comman
   lines.add(said);
   lines.flush();
   if (outcome.failure || outcome.exit_status != 0 || receipt != std::string::npos) return result_of(what, outcome);
+  // A forced command may also run ours and keep its output, as for an audit log. Then an exit status still arrives.
+  constexpr int kUnusualStatus = 73;
+  const ssh::CommandResult probe = ssh::execute(
+      *session_, {fmt::format("exit {}", kUnusualStatus), "", false, [](std::string_view) {}, is_interrupted_});
+  if (probe.failure) return result_of(*probe.failure);
+  if (probe.exit_status == kUnusualStatus) return {};
   return {false, "the host did not run " + what, "it may force another command for this user or key"};
 }
 

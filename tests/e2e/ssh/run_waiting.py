@@ -146,6 +146,15 @@ class Provisioners(SshCase):
         self.relay.target = self.sshd.port
         self.assertEqual(self.both("true").finish(1).count("the host did not run the script upload"), 2)
 
+    def test_a_forced_command_may_run_ours(self):
+        # One keeps the output, and one loses the exit status.
+        for rest in (">/dev/null", "| cat"):
+            with self.subTest(rest):
+                self.sshd = self.new_server(f'ForceCommand sh -c "$SSH_ORIGINAL_COMMAND" {rest}')
+                self.relay.target = self.sshd.port
+                self.assertNotIn("not removed", self.both(f"echo ran >>{self.sshd.path}/proof").finish())
+                self.assertEqual(self.sshd.key("proof"), "ran\n" * 2)
+
     def test_a_lost_connection_fails_the_script(self):
         apply = self.both("echo started; sleep 100")
         apply.wait_for("started", 2)
