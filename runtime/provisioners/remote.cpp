@@ -153,6 +153,8 @@ ProvisionerResult Remote::connect() {
           ssh::connect(machine, bastion.address.host.empty() ? nullptr : &bastion, options, session_))
     return result_of(*failure);
   output_.line("Connected.");
+  // A busy or paused machine may still finish the script, and a failure would taint it.
+  session_->outlast_silence([this] { output_.status("The host does not answer; waiting until the connection ends."); });
   return {};
 }
 

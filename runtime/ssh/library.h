@@ -42,6 +42,7 @@ namespace pravo::ssh {
   X(ssh_pki_import_cert_base64)      \
   X(ssh_pki_import_privkey_base64)   \
   X(ssh_remove_channel_callbacks)    \
+  X(ssh_send_ignore)                 \
   X(ssh_send_keepalive)              \
   X(ssh_set_blocking)                \
   X(ssh_set_channel_callbacks)       \

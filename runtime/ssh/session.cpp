@@ -15,6 +15,7 @@ namespace pravo::ssh {
 namespace {
 
 constexpr std::chrono::milliseconds kKeepAliveInterval{5000};
+constexpr std::chrono::seconds kNoticeableSilence{10};
 constexpr uint64_t kLibsshReadSize = 4096;
 constexpr int kMaxReadsPerWait = 32;
 
@@ -57,6 +58,13 @@ void Session::logged_in() {
   ::fcntl(socket_.get(), F_SETFL, O_NONBLOCK);
   event_ = libssh().ssh_event_new();
   PRAVOC_CHECK(event_ != nullptr && libssh().ssh_event_add_session(event_, session_) == SSH_OK);
+}
+
+void Session::outlast_silence(std::function<void()> notify) {
+  on_silence_ = std::move(notify);
+  max_silence_ = kNoticeableSilence;
+  // If the bastion is silent, so is this session.
+  if (carrier_.session) carrier_.session->outlast_silence([] {});
 }
 
 bool Session::is_lost() const { return (libssh().ssh_get_status(session_) & (SSH_CLOSED | SSH_CLOSED_ERROR)) != 0; }
@@ -106,9 +114,16 @@ Status Session::keep_alive() {
   if (std::exchange(seen_bytes_, traffic_.in_bytes) != traffic_.in_bytes) {
     heard_at_ = now;
     asked_at_.reset();
+    is_silent_ = false;
   }
-  if (asked_at_ && now - *asked_at_ >= max_silence_)
-    return Failure{Failure::Kind::Network, "the server has not answered for " + format_seconds(max_silence_)};
+  if (asked_at_ && now - *asked_at_ >= max_silence_) {
+    if (!on_silence_)
+      return Failure{Failure::Kind::Network, "the server has not answered for " + format_seconds(max_silence_)};
+    if (!std::exchange(is_silent_, true)) on_silence_();
+    // TCP finds out that a machine is gone only while it has something to deliver.
+    asked_at_ = now;
+    libssh().ssh_send_ignore(session_, "");
+  }
   if (asked_at_ || now - heard_at_ < std::min(kKeepAliveInterval, max_silence_)) return {};
   asked_at_ = now;
   // In non-blocking mode, the first call may only collect the previous answer.

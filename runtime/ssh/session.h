@@ -35,6 +35,9 @@ class Session {
   int socket() const { return socket_.get(); }
   // From now on wait() passes packets to the channels, and sends keep-alives.
   void logged_in();
+  // From now on a silent server is no failure: only the end of the connection is. `notify` is called once for each
+  // silence.
+  void outlast_silence(std::function<void()> notify);
 
   // Waits until the server has sent something, one of `files` is ready, or `limit` has passed. A failure is final.
   Status wait(std::vector<pollfd>& files, std::chrono::milliseconds limit);
@@ -62,6 +65,8 @@ class Session {
   std::chrono::milliseconds max_silence_;
   Clock::time_point heard_at_ = Clock::now();
   std::optional<Clock::time_point> asked_at_;  // of the unanswered keep-alive
+  std::function<void()> on_silence_;
+  bool is_silent_ = false;
 };
 
 }  // namespace pravo::ssh

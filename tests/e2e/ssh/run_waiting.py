@@ -3,7 +3,6 @@
 # ctest-cost: 60
 """Tunnels and provisioners wait for a slow server, notice a dead one, and can be interrupted."""
 import signal
-import time
 import unittest
 
 from ssh_case import SshCase, echoes
@@ -116,9 +115,9 @@ class Provisioners(SshCase):
     def test_a_pause_after_the_login_is_waited_out(self):
         self.relay.delay = 0.1
         apply = self.both("true")
-        apply.wait_for("Connected.")
+        apply.wait_for("Connected.", 2)
         self.relay.flows.clear()
-        time.sleep(12)
+        apply.wait_for("The host does not answer; waiting", 2)
         self.relay.delay = 0
         self.relay.flows.set()
         self.assertIn("2 added", apply.finish())
