@@ -24,11 +24,20 @@ using text::OperandForm;
 
 namespace {
 
+// Otherwise the spaces would grow with the square of the depth.
+constexpr size_t kDeepestIndent = 24;
+
 class BodyPrinter {
  public:
   BodyPrinter(const Program& program, ModuleId module, const PrintOptions& options, const InstNames& names,
-              std::string& out)
-      : program_(program), body_(program.body(module)), module_(module), options_(options), names_(names), out_(out) {}
+              text::TypeNames& types, std::string& out)
+      : program_(program),
+        body_(program.body(module)),
+        module_(module),
+        options_(options),
+        names_(names),
+        types_(types),
+        out_(out) {}
 
   void print_module();
   void print_only(const std::unordered_set<std::string_view>& wanted);
@@ -60,7 +69,7 @@ class BodyPrinter {
     return name < program_.names->size() ? program_.text(NameId(name)) : std::string_view();
   }
   std::string_view text(NameId name) const { return text(name.index); }
-  void indent() { out_.append(2 * (frames_.size() + 1), ' '); }
+  void indent(size_t level) { out_.append(2 * std::min(level, kDeepestIndent), ' '); }
   bool has_regions(const Inst& inst) const {
     return op_info(inst.kind).regions > 0 && inst.payload != UINT32_MAX &&
            size_t{inst.payload} + static_cast<size_t>(op_info(inst.kind).regions) <= body_.regions.size();
@@ -92,6 +101,7 @@ class BodyPrinter {
   ModuleId module_;
   const PrintOptions& options_;
   const InstNames& names_;
+  text::TypeNames& types_;
   std::string& out_;
   std::vector<Frame> frames_;
   std::vector<bool> used_;  // sinks that something refers to, and therefore need a name
@@ -364,7 +374,7 @@ void BodyPrinter::print_clauses(const Inst& inst) {
 void BodyPrinter::print_type(TypeId type) {
   if (!type.valid()) return;
   out_ += " : ";
-  append_type(out_, program_.type(type));
+  out_ += types_(program_.type(type));
 }
 
 void BodyPrinter::print_head(InstId id) {
@@ -466,7 +476,7 @@ void BodyPrinter::print_insts(Selects selects) {
     bool shown = (!frames_.empty() && frames_.back().shown) || selects(id);
     bool regions = has_regions(inst);
     if (shown) {
-      indent();
+      indent(frames_.size() + 1);
       print_head(id);
       if (regions)
         out_ += " {\n";
@@ -486,14 +496,14 @@ void BodyPrinter::print_insts(Selects selects) {
         frame.last = frame.region + 1 ==
                      body_.inst(owner).payload + static_cast<uint32_t>(op_info(body_.inst(owner).kind).regions);
         if (owner_shown) {
-          out_.append(2 * frames_.size(), ' ');
+          indent(frames_.size());
           out_ += "} else {\n";
         }
         continue;
       }
       frames_.pop_back();
       if (owner_shown) {
-        indent();
+        indent(frames_.size() + 1);
         out_ += '}';
         finish_line(owner, body_.inst(owner));
       }
@@ -543,11 +553,12 @@ void BodyPrinter::print_only(const std::unordered_set<std::string_view>& wanted)
 
 std::string print_program(const Program& program, const PrintOptions& options) {
   std::string out;
+  text::TypeNames types;
   std::unordered_set<std::string_view> wanted(options.only.begin(), options.only.end());
   for (uint32_t m = 0; m < program.bodies.size(); ++m) {
     ModuleId module(m);
     InstNames names(program, module);
-    BodyPrinter printer(program, module, options, names, out);
+    BodyPrinter printer(program, module, options, names, types, out);
     if (!wanted.empty()) {
       printer.print_only(wanted);
       continue;
@@ -555,13 +566,15 @@ std::string print_program(const Program& program, const PrintOptions& options) {
     if (m != 0) out += '\n';
     printer.print_module();
   }
+  if (!types.definitions().empty()) out.insert(0, types.definitions() + '\n');
   return out;
 }
 
 std::string print_inst(const Program& program, ModuleId module, InstId id, const InstNames& names) {
   std::string out;
   PrintOptions options;
-  BodyPrinter printer(program, module, options, names, out);
+  text::TypeNames types;
+  BodyPrinter printer(program, module, options, names, types, out);
   printer.print_head(id);
   return out;
 }

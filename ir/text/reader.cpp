@@ -494,6 +494,9 @@ bool parse_program(const SourceManager& sources, FileId file, Program& program, 
   text::Cursor in(sources, file, diags);
   std::vector<text::PendingTarget> targets;
   std::unordered_map<std::string, ModuleId> labels;
+  text::TypeReader types(in);
+  while (in.accept_word("type"))
+    if (!types.definition()) return false;
   bool ok = true;
   do {
     ModuleId module(static_cast<uint32_t>(program.bodies.size()));
@@ -512,7 +515,7 @@ bool parse_program(const SourceManager& sources, FileId file, Program& program, 
       ok = false;
     }
     program.bodies.push_back(std::move(body));
-    text::BodyReader reader(in, program, module, targets);
+    text::BodyReader reader(in, types, program, module, targets);
     if (!reader.read()) ok = false;
     if (!ok && in.peek() == '\0') return false;
   } while (!in.at_end());

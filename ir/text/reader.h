@@ -23,8 +23,13 @@ struct PendingTarget {
 
 class BodyReader {
  public:
-  BodyReader(Cursor& cursor, Program& program, ModuleId module, std::vector<PendingTarget>& targets)
-      : in_(cursor), program_(program), body_(program.body(module)), module_(module), targets_(targets) {}
+  BodyReader(Cursor& cursor, TypeReader& types, Program& program, ModuleId module, std::vector<PendingTarget>& targets)
+      : in_(cursor),
+        types_(types),
+        program_(program),
+        body_(program.body(module)),
+        module_(module),
+        targets_(targets) {}
 
   // From behind the module's `{` to its `}`. False when there were errors.
   bool read();
@@ -82,7 +87,7 @@ class BodyReader {
   bool reference_list(std::vector<InstId>& out);
 
   Cursor& in_;
-  TypeReader types_{in_};
+  TypeReader& types_;
   Program& program_;
   ModuleBody& body_;
   ModuleId module_;

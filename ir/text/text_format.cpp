@@ -159,9 +159,8 @@ const Defaults* child(const std::vector<std::pair<Key, Defaults>>& list, const a
   return nullptr;
 }
 
-}  // namespace
-
-void append_type(std::string& out, const Type& type, const Defaults* defaults) {
+// `append_part` writes an element or an attribute's type, with its defaults.
+void append_outer_type(std::string& out, const Type& type, const Defaults* defaults, const auto& append_part) {
   switch (type.kind()) {
     case TypeKind::Dynamic:
       out += "any";
@@ -179,7 +178,7 @@ void append_type(std::string& out, const Type& type, const Defaults* defaults) {
     case TypeKind::Set:
     case TypeKind::Map:
       out += type.kind() == TypeKind::List ? "list(" : type.kind() == TypeKind::Set ? "set(" : "map(";
-      append_type(out, type.element(),
+      append_part(type.element(),
                   defaults != nullptr && !defaults->element.empty() ? defaults->element.data() : nullptr);
       out += ')';
       return;
@@ -188,8 +187,7 @@ void append_type(std::string& out, const Type& type, const Defaults* defaults) {
       std::span<const Type> elements = type.elements();
       for (size_t i = 0; i < elements.size(); ++i) {
         if (i != 0) out += ',';
-        append_type(out, elements[i],
-                    defaults == nullptr ? nullptr : child(defaults->elements, static_cast<uint32_t>(i)));
+        append_part(elements[i], defaults == nullptr ? nullptr : child(defaults->elements, static_cast<uint32_t>(i)));
       }
       out += "])";
       return;
@@ -204,7 +202,7 @@ void append_type(std::string& out, const Type& type, const Defaults* defaults) {
     append_identifier(out, key);
     out += '=';
     if (type.is_optional(i)) out += "optional(";
-    append_type(out, type.elements()[i], defaults == nullptr ? nullptr : child(defaults->attributes, key));
+    append_part(type.elements()[i], defaults == nullptr ? nullptr : child(defaults->attributes, key));
     if (!type.is_optional(i)) continue;
     if (defaults != nullptr) {
       for (const auto& [name, value] : defaults->values) {
@@ -221,6 +219,25 @@ void append_type(std::string& out, const Type& type, const Defaults* defaults) {
     out += ')';
   }
   out += "})";
+}
+
+}  // namespace
+
+void append_type(std::string& out, const Type& type, const Defaults* defaults) {
+  append_outer_type(out, type, defaults, [&](const Type& part, const Defaults* own) { append_type(out, part, own); });
+}
+
+const std::string& TypeNames::operator()(const Type& type) {
+  constexpr size_t kLongestUnnamed = 160;
+  if (const auto known = known_.find(type.node()); known != known_.end()) return known->second;
+  std::string text;
+  append_outer_type(text, type, nullptr, [&](const Type& part, const Defaults*) { text += (*this)(part); });
+  if (text.size() > kLongestUnnamed) {
+    const auto [entry, is_new] = numbers_.try_emplace(std::move(text), numbers_.size() + 1);
+    if (is_new) definitions_ += fmt::format("type ${} = {}\n", entry->second, entry->first);
+    text = fmt::format("${}", entry->second);
+  }
+  return known_.emplace(type.node(), std::move(text)).first->second;
 }
 
 }  // namespace pravo::text

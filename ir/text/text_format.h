@@ -5,6 +5,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 
 #include "ir/program/program.h"
 
@@ -52,5 +53,21 @@ void append_string(std::string& out, std::string_view text);
 void append_literal(std::string& out, const Value& value);
 // A type or, with defaults, a type constraint.
 void append_type(std::string& out, const Type& type, const Defaults* defaults = nullptr);
+
+// Gives each long type a name, such as `$1`. Types share their parts and many instructions share a type, so a text that
+// repeated them would not be in proportion to the program.
+class TypeNames {
+ public:
+  // Its name, or its text if that is short. The type must outlive this object.
+  const std::string& operator()(const Type& type);
+  // A line for each name, after those of the names that it uses.
+  const std::string& definitions() const { return definitions_; }
+
+ private:
+  std::unordered_map<const TypeNode*, std::string> known_;
+  // By text, since equal types need not share a node, and a parsed program must get the same names.
+  std::unordered_map<std::string, size_t> numbers_;
+  std::string definitions_;
+};
 
 }  // namespace pravo::text

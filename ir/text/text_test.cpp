@@ -423,6 +423,27 @@ TEST_CASE("deep regions") {
   CHECK(round_trip(print_program(program)).size() > 2000);
 }
 
+TEST_CASE("a long type is written once, and may also be written out") {
+  const std::string wide = "object({" + std::string(200, 'a') + "=string})";
+  const Parsed written_out(in_root("%a = unknown : " + wide + "\n%b = unknown : list(" + wide + ")"));
+  const std::string text = print_program(written_out.program);
+  CHECK(text == "type $1 = " + wide + "\n\nmodule @root {\n  %a = unknown : $1\n  %b = unknown : list($1)\n}\n");
+  const Parsed named(text);
+  REQUIRE(named.ok);
+  CHECK(testing::difference(written_out.program, named.program) == "");
+  CHECK(print_program(named.program) == text);
+}
+
+TEST_CASE("faults in the names of types") {
+  const auto messages = [](const std::string& types) { return Parsed(types + in_root("")).messages(); };
+  CHECK(messages("type $1 = list($1)\n") == "1:16: expected a type that is defined above, found `$1` [ir-syntax]\n");
+  CHECK(messages("type $1 = any\ntype $1 = any\n") == "2:6: `$1` is defined twice [ir-repeated-name]\n");
+  std::string deep = "type $0 = any\n";
+  for (unsigned i = 0; i < kMaxDepth; ++i)
+    deep += "type $" + std::to_string(i + 1) + " = list($" + std::to_string(i) + ")\n";
+  CHECK(messages(deep).ends_with("[ir-type-depth]\n"));
+}
+
 TEST_CASE("random programs: verify, and print -> parse -> print is the identity") {
   for (uint64_t seed = 1; seed <= 300; ++seed) {
     CAPTURE(seed);

@@ -1,5 +1,7 @@
 #include "ir/text/type_reader.h"
 
+#include <fmt/format.h>
+
 #include "ir/diagnostics/text.h"
 #include "ir/text/text_format.h"
 #include "ir/value/json_codec.h"
@@ -12,6 +14,7 @@ bool TypeReader::type(Type& out, Defaults* defaults, unsigned depth) {
     in_.diags().emit(in_.range(in_.begin(), in_.position() + 1), diag::IrTypeDepth, kMaxDepth);
     return false;
   }
+  if (in_.peek() == '$') return named_type(out, depth);
   struct Primitive {
     std::string_view word;
     Type (*make)();
@@ -58,6 +61,38 @@ bool TypeReader::type(Type& out, Defaults* defaults, unsigned depth) {
   }
   out = Type::tuple(std::move(elements));
   return in_.expect(')');
+}
+
+bool TypeReader::definition() {
+  const uint32_t begin = in_.begin();
+  uint64_t number = 0;
+  if (!in_.expect('$') || !in_.number(number)) return false;
+  if (named_.contains(number)) {
+    in_.diags().emit(in_.range_from(begin), diag::IrRepeatedName, in_.slice(begin));
+    return false;
+  }
+  Type defined;
+  if (!in_.expect('=') || !type(defined, nullptr, 1)) return false;
+  named_.emplace(number, std::move(defined));
+  return true;
+}
+
+bool TypeReader::named_type(Type& out, unsigned depth) {
+  const uint32_t begin = in_.begin();
+  uint64_t number = 0;
+  if (!in_.expect('$') || !in_.number(number)) return false;
+  const auto found = named_.find(number);
+  if (found == named_.end()) {
+    in_.diags().emit(in_.range_from(begin), diag::IrSyntax, "a type that is defined above",
+                     fmt::format("`{}`", in_.slice(begin)));
+    return false;
+  }
+  if (depth - 1 + found->second.depth() > kMaxDepth) {
+    in_.diags().emit(in_.range_from(begin), diag::IrTypeDepth, kMaxDepth);
+    return false;
+  }
+  out = found->second;
+  return true;
 }
 
 bool TypeReader::object_type(Type& out, Defaults* defaults, unsigned depth) {

@@ -1,7 +1,10 @@
 // Conversions, substitution at a call and printing of mark trees.
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <llvm/ADT/DenseSet.h>
 
 #include "ir/base/check.h"
 #include "passes/marks/mark_tree.h"
@@ -169,6 +172,94 @@ std::string_view mark_text(MarkSet marks) {
   PRAVOC_UNREACHABLE();
 }
 
+// Trees share their parts, and many values share a tree. Written out, one tree of a real module takes megabytes, so
+// the text of a tree and the work for it are bounded.
+constexpr size_t kLongestTreeText = 400;
+constexpr size_t kMostInputsNamed = 4;
+constexpr size_t kMostInputSteps = 400;
+
+// Lists the marks of a tree by path.
+class MarkPaths {
+ public:
+  // Without `symbol_text`, symbols are left out.
+  MarkPaths(const MarkTrees& trees, const Names& names, std::function<std::string(SymbolId)> symbol_text)
+      : trees_(trees), names_(names), symbol_text_(std::move(symbol_text)) {}
+
+  // Nothing if it is too long.
+  std::optional<std::string> text(MarkTreeId tree) && {
+    return add(tree, "", false) ? std::optional(std::move(out_)) : std::nullopt;
+  }
+
+ private:
+  bool is_clean(MarkTreeId tree) const {
+    return symbol_text_ ? trees_.is_clean(tree) : !trees_.has(tree, MarkSet::Both);
+  }
+
+  bool add_part(const std::string& path, std::string_view marks) {
+    out_ += fmt::format("{}{}{}{}", out_.empty() ? "" : ", ", path, path.empty() ? "" : ": ", marks);
+    return out_.size() <= kLongestTreeText;
+  }
+
+  bool add_own(const MarkNode& node, const std::string& path) {
+    std::vector<std::string> words;
+    size_t length = 0;
+    for (size_t i = 0; symbol_text_ && i < node.symbols.size(); ++i) {
+      length += words.emplace_back(symbol_text_(node.symbols[i])).size();
+      if (length > kLongestTreeText) return false;
+    }
+    std::ranges::sort(words);
+    if (any(node.whole)) words.emplace(words.begin(), mark_text(node.whole));
+    return words.empty() || add_part(path, fmt::to_string(fmt::join(words, "|")));
+  }
+
+  // A clean field is worth a word where the others are not.
+  bool add(MarkTreeId tree, const std::string& path, bool is_exception) {
+    if (is_clean(tree)) return !is_exception || add_part(path, "clean");
+    const MarkNode& node = trees_[tree];
+    if (node.fields.size() > kLongestTreeText || !add_own(node, path)) return false;
+    MarkFields fields = node.fields;
+    std::ranges::sort(fields, {}, [this](const auto& field) {
+      const FieldKey key = field.first;
+      return key.is_index() ? std::pair(key.index(), std::string_view())
+                            : std::pair(UINT32_MAX, names_.text(key.name()));
+    });
+    for (const auto& [key, child] : fields)
+      if (!add(child, path + key_text(key, names_), !is_clean(node.each))) return false;
+    return add(node.each, path + "[*]", false);
+  }
+
+  const MarkTrees& trees_;
+  const Names& names_;
+  const std::function<std::string(SymbolId)> symbol_text_;
+  std::string out_;
+};
+
+// The first inputs that the symbols of a tree stand for, followed by `...` if there may be others.
+std::vector<std::string> some_inputs(const MarkTrees& trees, MarkTreeId root,
+                                     const std::function<std::string(uint32_t)>& input) {
+  std::set<uint32_t> rows;
+  llvm::DenseSet<uint32_t> seen;
+  size_t steps = 0;
+  const auto visit = [&](const auto& self, MarkTreeId tree) -> bool {
+    if (++steps > kMostInputSteps) return false;
+    const MarkNode& node = trees[tree];
+    if (!node.symbolic || !seen.insert(tree.index).second) return true;
+    for (const SymbolId symbol : node.symbols) {
+      const uint32_t row = trees.symbols().input_of(symbol);
+      if (++steps > kMostInputSteps || (rows.size() == kMostInputsNamed && !rows.contains(row))) return false;
+      rows.insert(row);
+    }
+    return std::ranges::all_of(node.fields, [&](const auto& field) { return self(self, field.second); }) &&
+           self(self, node.each);
+  };
+  const bool is_complete = visit(visit, root);
+  std::vector<std::string> out;
+  out.reserve(rows.size() + 1);
+  for (const uint32_t row : rows) out.push_back(row == UINT32_MAX ? "inputs" : input(row));
+  if (!is_complete) out.emplace_back("...");
+  return out;
+}
+
 }  // namespace
 
 std::string key_text(FieldKey key, const Names& names) {
@@ -198,38 +289,19 @@ std::string MarkTrees::print_symbol(SymbolId id, const std::function<std::string
     case SymbolStep::Deep:
       return fmt::format("deep({})", parent);
     case SymbolStep::Convert:
-      return fmt::format("as({}, {})", parent, symbols_.type(symbol.payload).to_string());
+      return fmt::format("as({}, {})", parent, symbols_.type(symbol.payload).friendly_name());
   }
   PRAVOC_UNREACHABLE();
 }
 
 std::string MarkTrees::print(MarkTreeId id, const std::function<std::string(uint32_t)>& input) const {
-  std::vector<std::string> parts;
-  auto walk = [&](auto& self, MarkTreeId tree, const std::string& path, bool shown) -> void {
-    const MarkNode& node = nodes_[tree];
-    std::string marks(mark_text(node.whole));
-    std::vector<std::string> symbols;
-    for (SymbolId s : node.symbols) symbols.push_back(print_symbol(s, input));
-    std::sort(symbols.begin(), symbols.end());
-    for (const std::string& s : symbols) {
-      if (!marks.empty()) marks += '|';
-      marks += s;
-    }
-    // A clean field is worth a word where the others are not.
-    if (marks.empty() && shown && tree == clean()) marks = "clean";
-    if (!marks.empty()) parts.push_back(path.empty() ? marks : fmt::format("{}: {}", path, marks));
-    std::vector<std::pair<std::string, std::pair<FieldKey, MarkTreeId>>> fields;
-    for (const auto& field : node.fields) {
-      std::string order = field.first.is_index() ? fmt::format("{:010}", field.first.index())
-                                                 : fmt::format("a{}", names_->text(field.first.name()));
-      fields.emplace_back(std::move(order), field);
-    }
-    std::sort(fields.begin(), fields.end());
-    for (const auto& [order, field] : fields) self(self, field.second, path + key_text(field.first, *names_), true);
-    if (node.each != clean()) self(self, node.each, path + "[*]", false);
-  };
-  walk(walk, id, "", false);
-  return fmt::format("{}", fmt::join(parts, ", "));
+  const auto symbol_text = [&](SymbolId symbol) { return print_symbol(symbol, input); };
+  if (std::optional<std::string> exact = MarkPaths(*this, *names_, symbol_text).text(id)) return std::move(*exact);
+  const std::optional<std::string> paths = MarkPaths(*this, *names_, nullptr).text(id);
+  std::vector<std::string> unplaced = some_inputs(*this, id, input);
+  if (!paths) unplaced.emplace(unplaced.begin(), mark_text(nodes_[id].deep));
+  return fmt::format("{}{}somewhere: {}", paths.value_or(""), paths && !paths->empty() ? ", " : "",
+                     fmt::join(unplaced, "|"));
 }
 
 }  // namespace pravo::passes

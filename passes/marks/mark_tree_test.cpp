@@ -27,6 +27,21 @@ struct Fixture {
 
 }  // namespace
 
+TEST_CASE_FIXTURE(Fixture, "a tree that is too long to print still shows each kind of mark") {
+  MarkTreeId symbols = input(0);
+  MarkTreeId secrets = trees.leaf(kEph);
+  for (int i = 0; i < 20; ++i) {
+    symbols = object({{"a", symbols}, {"b", symbols}});
+    secrets = object({{"a", secrets}, {"b", secrets}});
+  }
+  CHECK(print(symbols) == "somewhere: in0");
+  CHECK(print(object({{"a", symbols}, {"z", trees.leaf(kSens)}})) == ".z: sens, somewhere: in0");
+  CHECK(print(object({{"a", symbols}, {"b", secrets}, {"z", trees.leaf(kSens)}})) == "somewhere: eph|sens|in0");
+  MarkTreeId many = trees.clean();
+  for (uint32_t i = 0; i < 200; ++i) many = trees.join(many, input(i));
+  CHECK(print(many) == "somewhere: in0|in1|in2|in3|...");
+}
+
 TEST_CASE_FIXTURE(Fixture, "equal trees are one tree, however they are made") {
   MarkTreeId eph = trees.leaf(kEph);
   MarkTreeId a = object({{"a", eph}, {"b", trees.clean()}, {"c", trees.leaf(kSens)}});
