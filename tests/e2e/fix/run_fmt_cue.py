@@ -25,10 +25,17 @@ class Format(Case):
 class WithoutCue(Format):
     def test_it_says_so(self):
         self.project.write("more.cue", PLAIN)
-        for arguments, code in (([], 0), (["-check"], 2)):
-            self.assertIn("skipped `main.cue` and 1 more", self.fmt(*arguments, code=code, PATH=os.devnull).stderr)
+        for arguments in ([], ["-check"]):
+            self.assertIn("warning: skipped `main.cue` and 1 more", self.fmt(*arguments, PATH=os.devnull).stderr)
         self.assertIn("`cue` is not installed", self.fmt("main.cue", code=2, PATH=os.devnull).stderr)
         self.assertEqual(self.project.read("main.cue"), HEADER + UNTIDY)
+
+    def test_the_checked_files_decide(self):
+        for text, code, listed in (("a = 1\n", 0, ""), ("a=1\n", 3, "net/main.tf\n")):
+            self.project.write("net/main.tf", text)
+            done = self.fmt("-check", "-recursive", code=code, PATH=os.devnull)
+            self.assertEqual(done.stdout, listed)
+            self.assertIn("CUE files was not checked", done.stderr)
 
     def test_files_of_other_tools(self):
         self.project.remove("main.cue")

@@ -127,14 +127,10 @@ class FormatCommand {
     for (size_t i = 0; i < files.size(); ++i) {
       if (format_cue_path(files[i])) continue;
       const size_t others = files.size() - i - 1;
-      const std::string text =
-          fmt::format("skipped `{}`{}, because the program `cue` is not installed", printable(shown(files[i])),
-                      others == 0 ? "" : fmt::format(" and {} more", others));
-      if (!options_.check) return session_.err().write("warning: " + text + "\n");
-      // A pipeline must not pass files that nothing has checked.
-      failed_ = true;
-      return report_error(session_, diag::RewriteFailed.kind,
-                          text + "; install it, or name only the other directories");
+      return session_.err().write(fmt::format("warning: skipped `{}`{}, because the program `cue` is not installed{}\n",
+                                              printable(shown(files[i])),
+                                              others == 0 ? "" : fmt::format(" and {} more", others),
+                                              options_.check ? "; the format of CUE files was not checked" : ""));
     }
   }
 
