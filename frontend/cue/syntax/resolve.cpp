@@ -26,6 +26,7 @@ class NameResolver {
 
   // Makes the top-level fields of the file visible to those that are resolved later.
   void share_fields(const File& file) {
+    for (const Import& import : file.imports) package_imports_.push_back(&import);
     for (const Node* declaration : file.body->declarations)
       if (const auto* field = declaration->get_if<syntax::Field>(); field && field->form == Form::Identifier)
         package_fields_.try_emplace(arena_.name(field->label), field);
@@ -170,6 +171,9 @@ class NameResolver {
       case NodeKind::Alias:
         diags_.emit(node.range, diag::CueSyntax, "an alias is only allowed before a label or the value of a field");
         return;
+      case NodeKind::Selector:
+        selector_ = &node.as<syntax::Selector>();
+        return visit(*selector_->base);
       default:
         return for_each_child(node, [this](Node& child) { visit(child); });
     }
@@ -265,18 +269,42 @@ class NameResolver {
     }
   }
 
+  // Empty unless the name is probably that of a package.
+  std::string missing_import(const syntax::Reference& reference) const {
+    const std::string_view name = reference.name;
+    const bool is_provider =
+        selector_ != nullptr && selector_->base == &reference && sources_.text(selector_->label_range) == "#Provider";
+    for (const Import* import : package_imports_) {
+      if ((import->alias.text.empty() ? imported_package_name(*import) : import->alias.text) != name) continue;
+      return fmt::format("add `import {}{}\"{}{}{}\"` to this file; the imports of other files do not count",
+                         import->alias.text, import->alias.text.empty() ? "" : " ", import->path,
+                         import->qualifier.empty() ? "" : ":", import->qualifier);
+    }
+    if (name == "pravo") return "add `import \"pravo.dev/pravo\"` to this file";
+    if (!is_provider) {
+      for (const std::string_view path : library_paths())
+        if (last_path_element(path) == name) return fmt::format("add `import \"{}\"`", path);
+      return {};
+    }
+    // An import that nothing has used yet may be what a misspelt name stands for.
+    std::vector<std::string_view> unused;
+    for (const Declared& entry : declared_)
+      if (entry.role == Role::Import && entry.must_be_used) unused.push_back(entry.name.text);
+    if (const std::string_view closest = closest_name(name, unused); !closest.empty())
+      return fmt::format("did you mean `{}`?", closest);
+    return fmt::format(
+        "add `import \"pravo.dev/providers/hashicorp/{}\"` to this file; for a provider of another publisher, replace "
+        "`hashicorp` with its namespace",
+        name);
+  }
+
   void report_undeclared(const syntax::Reference& reference) {
     // A suggestion costs a look at every name.
     constexpr size_t kMaxSuggestions = 20;
     auto error = diags_.emit(reference.range, diag::CueUndeclared, reference.name);
     if (++undeclared_ > kMaxSuggestions) return;
-    if (reference.name == "pravo") {
-      error.help("add `import \"pravo.dev/pravo\"` to this file");
-      return;
-    }
-    for (const std::string_view path : library_paths()) {
-      if (last_path_element(path) != reference.name) continue;
-      error.help(fmt::format("add `import \"{}\"`", path));
+    if (std::string help = missing_import(reference); !help.empty()) {
+      error.help(std::move(help));
       return;
     }
     std::vector<std::string_view> names;
@@ -303,6 +331,8 @@ class NameResolver {
   size_t value_begin_ = 1;                    // the first declaration within the value of the innermost field
   std::pair<size_t, size_t> beside_pattern_;  // declarations that the pattern being visited must not refer to
   const syntax::Struct* body_ = nullptr;
+  const syntax::Selector* selector_ = nullptr;  // the last one that was entered
+  std::vector<const Import*> package_imports_;  // of all files, for suggestions
   size_t undeclared_ = 0;
   std::string_view package_key_;
   llvm::function_ref<const Import*(std::string_view)> find_import_;

@@ -55,6 +55,16 @@ TEST_CASE("cue names: only top-level fields of files with a package clause are s
   CHECK(resolved("package p\na: L", "package p\nlet L = 1\nb: L").starts_with("a.cue:2:4: reference `L` not found"));
 }
 
+TEST_CASE("cue names: a missing import is named") {
+  refused("$random: random.#Provider", "add `import \"pravo.dev/providers/hashicorp/random\"`");
+  refused("$time: time.#Provider & {}", "add `import \"pravo.dev/providers/hashicorp/time\"`");
+  refused("$random: {}, a: random.#Resource", "did you mean `$random`?");
+  refused("import \"pravo.dev/providers/hashicorp/random\"\n$r: randm.#Provider, $s: random.#Provider",
+          "did you mean `random`?");
+  CHECK(resolved("package p\n$pg: pg.#Provider", "package p\nimport pg \"pravo.dev/providers/a/postgresql\"\nb: pg")
+            .find("add `import pg \"pravo.dev/providers/a/postgresql\"`") != std::string::npos);
+}
+
 TEST_CASE("cue names: errors") {
   refused("bucket: 1, a: bukcet", "a.cue:1:15: reference `bukcet` not found [cue-undeclared] did you mean `bucket`?");
   refused("a: json.Marshal(1)", "add `import \"encoding/json\"`");
