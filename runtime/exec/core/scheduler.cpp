@@ -8,8 +8,18 @@
 
 namespace pravo::runtime {
 
+namespace {
+
+// Lets the server close the extra connections, and refill a quota for each second.
+void let_server_recover() { std::this_thread::sleep_for(std::chrono::seconds(1)); }
+
+}  // namespace
+
 Scheduler::Scheduler(TaskRunner& runner, unsigned parallelism, bool widens_reads)
-    : runner_(runner), parallelism_(parallelism == 0 ? 1 : parallelism), widens_reads_(widens_reads) {}
+    : runner_(runner),
+      parallelism_(parallelism == 0 ? 1 : parallelism),
+      widens_reads_(widens_reads),
+      repeats_alone_(widens_reads) {}
 
 Scheduler::~Scheduler() {
   {
@@ -104,9 +114,13 @@ unsigned Scheduler::read_width(const void* provider) const {
 }
 
 void Scheduler::start_reads() {
+  if (!lone_reads_.empty()) {
+    if (reads_.under_way + operations_.under_way == 0) start_lone_read(/*after_pause=*/true);
+    return;
+  }
   if (!widens_reads_) {
     for (; reads_.under_way == 0 && !waiting_reads_.empty(); waiting_reads_.pop_front())
-      offload(std::move(waiting_reads_.front().work), std::move(waiting_reads_.front().finish));
+      start_narrow_read(std::move(waiting_reads_.front()));
     return;
   }
   for (Read& read : std::exchange(waiting_reads_, {})) {
@@ -137,13 +151,44 @@ void Scheduler::start_read(Read read, ReadWindow& window) {
     window.finish(attempt->ticket, attempt->latency, Clock::now());
     // Providers may share a server's limit, so all of them return to the common slots.
     widens_reads_ &= attempt->succeeded;
-    const bool repeats = !attempt->succeeded && peak_ > parallelism_;
+    const bool repeats = !attempt->succeeded && peak_ > parallelism_ && !is_interrupted_();
     if (repeats) waiting_reads_.push_front(attempt->read);
-    // Lets the server close the extra connections, and refill a quota for each second.
-    if (!widens_reads_ && reads_.under_way == 0 && peak_ > parallelism_)
-      hand_over(reads_, {[] { std::this_thread::sleep_for(std::chrono::seconds(1)); }, [this] { start_reads(); }});
-    start_reads();
-    if (!repeats) attempt->read.finish();
+    if (!widens_reads_ && reads_.under_way == 0 && peak_ > parallelism_) hand_over(reads_, {let_server_recover, [] {}});
+    if (widens_reads_) start_reads();
+    if (!repeats) finish_narrow_read(std::move(attempt->read), attempt->succeeded);
+  };
+  hand_over(reads_, {work, finish});
+}
+
+void Scheduler::start_narrow_read(Read read) {
+  if (!repeats_alone_) return offload(std::move(read.work), std::move(read.finish));
+  const auto attempt = std::make_shared<std::pair<Read, bool>>(std::move(read), false);
+  offload([attempt] { attempt->second = attempt->first.work(); },
+          [this, attempt] { finish_narrow_read(std::move(attempt->first), attempt->second); });
+}
+
+// The common slots can exceed a limit too, since a server still counts the connections that are being closed.
+void Scheduler::finish_narrow_read(Read read, bool succeeded) {
+  if (succeeded || read.is_optional || !repeats_alone_ || peak_ == 1 || is_interrupted_())
+    read.finish();
+  else
+    lone_reads_.push_back(std::move(read));
+}
+
+void Scheduler::start_lone_read(bool after_pause) {
+  const auto succeeded = std::make_shared<bool>(false);
+  const auto work = [this, succeeded, after_pause, read = lone_reads_.front().work] {
+    if (after_pause) let_server_recover();
+    *succeeded = !is_interrupted_() && read();
+  };
+  const auto finish = [this, succeeded] {
+    // Concurrency is not the cause then, and one at a time the others would only take long to fail again.
+    repeats_alone_ = *succeeded;
+    std::vector<Read> done;
+    for (; !lone_reads_.empty() && (done.empty() || !repeats_alone_); lone_reads_.pop_front())
+      done.push_back(std::move(lone_reads_.front()));
+    if (!lone_reads_.empty()) start_lone_read(/*after_pause=*/false);
+    for (const Read& read : done) read.finish();
   };
   hand_over(reads_, {work, finish});
 }
@@ -182,7 +227,8 @@ void Scheduler::run() {
     // What providers have finished comes first: it makes more work ready. Nothing is handed out that could not start at
     // once: whoever is to be stopped, or fails, before its turn comes must not have been announced as begun.
     const bool wait = ready_.empty() || operations_.under_way >= parallelism_ ||
-                      waiting_reads_.size() >= parallelism_ || (!widens_reads_ && reads_.under_way > 0);
+                      waiting_reads_.size() >= parallelism_ || (!widens_reads_ && reads_.under_way > 0) ||
+                      !lone_reads_.empty();
     const bool busy = operations_.under_way + ends_.under_way + reads_.under_way > 0;
     std::vector<Finished> finished;
     if (busy) {
@@ -198,6 +244,7 @@ void Scheduler::run() {
       ++callbacks_;
       current_chain() = done.chain;
       done.finish();
+      if (!widens_reads_) start_reads();
       if (done.lane == &ends_ && next_end_ != kNoEvent) signal(std::exchange(next_end_, kNoEvent));
     }
     if (!finished.empty()) continue;

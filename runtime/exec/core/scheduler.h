@@ -36,6 +36,7 @@ class TaskRunner {
 class Scheduler {
  public:
   // With `widens_reads`, the reads of each provider have a ReadWindow in place of that limit, until one fails.
+  // Reads that fail are then repeated (docs/decisions/adaptive-reads.md).
   Scheduler(TaskRunner& runner, unsigned parallelism, bool widens_reads = false);
   ~Scheduler();
   Scheduler(const Scheduler&) = delete;
@@ -73,6 +74,7 @@ class Scheduler {
     std::string kind;
     std::function<bool()> work;
     std::function<void()> finish;
+    bool is_optional = false;  // its failure does not fail the run, so nothing waits for it to be repeated alone
   };
   void offload_read(Read read);
   // How many reads of a provider may be in progress now.
@@ -92,6 +94,8 @@ class Scheduler {
   void on_idle(std::function<void()> idle) { idle_ = std::move(idle); }
   // Takes each task that waits for nothing, which is a bug. Without it, such a task is only among the stuck ones.
   void on_stall(std::function<void(TaskId)> stall) { stall_ = std::move(stall); }
+  // No read is repeated once this returns true. Any thread may call it.
+  void set_interrupted(std::function<bool()> is_interrupted) { is_interrupted_ = std::move(is_interrupted); }
 
   // Tasks that never became ready: they wait for each other.
   std::vector<TaskId> stuck() const;
@@ -131,13 +135,18 @@ class Scheduler {
   void work_loop(Lane& lane);
   void start_reads();
   void start_read(Read read, ReadWindow& window);
+  void start_narrow_read(Read read);
+  void finish_narrow_read(Read read, bool succeeded);
+  void start_lone_read(bool after_pause);
 
   TaskRunner& runner_;
   unsigned parallelism_;
   bool widens_reads_;
+  bool repeats_alone_;  // until a read has failed alone too
   size_t peak_ = 0;
   std::map<const void*, ReadWindow> windows_;
   std::deque<Read> waiting_reads_;  // for room in their windows, or for the wide reads to end
+  std::deque<Read> lone_reads_;     // that failed beside other calls; nothing else starts until they are repeated
   std::vector<Task> tasks_;
   std::vector<Event> events_;
   // By rank, then by the order of first becoming ready: who had to wait goes on before others begin.
@@ -147,6 +156,7 @@ class Scheduler {
   uint32_t callbacks_ = 0;  // how often a task or a `finish` was called
   std::function<void()> idle_;
   std::function<void(TaskId)> stall_;
+  std::function<bool()> is_interrupted_ = [] { return false; };
 
   std::mutex mutex_;
   std::condition_variable work_done_;

@@ -118,7 +118,8 @@ void RequestQueue::send(const JobRef& job) {
     return answer->kind != Answer::Kind::Throttled && answer->kind != Answer::Kind::Unreachable;
   };
   scheduler_.offload_read({job->provider, "preflight." + job->request.type,
-                           runtime::traced(job->request.type, "pre-flight", ask), std::move(answered)});
+                           runtime::traced(job->request.type, "pre-flight", ask), std::move(answered),
+                           /*is_optional=*/true});
 }
 
 void RequestQueue::finish(const JobRef& job, Answer answer) {

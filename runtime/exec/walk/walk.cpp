@@ -127,6 +127,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
   // What providers of the plan logged as they ended may hold secrets that this walk does not know.
   if (applying_ && context.log != nullptr) context.log->discard();
   scheduler_.on_stall(std::bind_front(&Walk::report_stalled, this));
+  scheduler_.set_interrupted([this] { return context_.stopping(); });
   scheduler_.on_idle([this] {
     idle();
     ephemerals_.take_news();

@@ -73,8 +73,8 @@ class RateLimits(ProjectCase):
             self.says("plan", "permission was denied")
             self.assertEqual(len({path.partition("-")[0] for path in paths if "item" in path}), asked)
 
-    def read_with_slots(self, blocks_client):
-        slots, self.refusals = threading.Semaphore(10), 0
+    def read_with_slots(self, blocks_client, limit=10):
+        slots, self.refusals = threading.Semaphore(limit), 0
 
         def answer():
             if (blocks_client and self.refusals) or not slots.acquire(blocking=False):
@@ -92,6 +92,21 @@ class RateLimits(ProjectCase):
         self.read_with_slots(blocks_client=False)
         self.says("plan -parallelism=auto", "[wide-reads]", "may have refused other clients")
         self.assertGreater(self.refusals, 0)
+
+    def test_auto_repeats_alone_what_ten_slots_made_fail(self):
+        self.read_with_slots(blocks_client=False, limit=7)
+        self.says("plan -parallelism=auto")
+        self.assertGreater(self.refusals, 0)
+
+    def test_auto_repeats_one_read_if_the_cause_is_another(self):
+        paths = self.serve_vault(lambda: 400, block('data "vault_kv_secret" "a"', "count = 8",
+                                                    'path = "kv/item${count.index}"'))
+        asked = []
+        for parallelism in ("10", "auto"):
+            paths.clear()
+            self.says(f"plan -parallelism={parallelism}", "[provider-error]", code=1)
+            asked.append(sum("item" in path for path in paths))
+        self.assertEqual(asked, [8, 9])
 
     def test_auto_names_itself_when_the_server_blocks(self):
         self.read_with_slots(blocks_client=True)
