@@ -72,6 +72,31 @@ class Searches(EstateCase):
             self.estate.write("pravoc.hcl", block(f'roots "{pattern}"'))
             self.assertEqual(self.listed(), {"app", *found})
 
+    def test_an_ignored_root_with_a_state_is_named(self):
+        self.estate.commit({"live/main.tf": EMPTY, ".gitignore": "generated/\n*.gen.tf\n"})
+        self.estate.write({"generated/module/main.tf": EMPTY, "generated/node_modules/x/main.tf": backend("local")})
+        commands = ("check -strict", "init", "validate", "plan -strict", "drift", "affected -all")
+        self.estate.apply(cwd="live")
+        self.assertNotIn("Git ignores", self.estate.says("plan ./..."))
+        for root, files in (("generated/app", {"main.tf": backend("local")}), ("other", {"a.gen.tf": backend("local")}),
+                            ("generated/app", {"main.tf": "", "terraform.tfstate": ""})):
+            self.estate.write({f"{root}/{name}": text for name, text in files.items()})
+            for command in commands:
+                self.assertEqual(self.estate.says(f"{command} ./...").count(f"`{root}` (Git ignores it"), 1, command)
+            self.assertEqual(self.estate.json("affected", "-all", "-json")["omitted"],
+                             [{"directory": root, "reason": "ignored"}])
+            self.assertNotIn("Git ignores", self.estate.says(f"check ./... {root}"))
+            self.estate.write("pravoc.hcl", f'exclude = ["{root}"]\n')
+            self.assertNotIn("Git ignores", self.estate.says("check ./..."))
+            self.estate.remove("pravoc.hcl")
+            shutil.rmtree(self.estate.path / root)
+
+    def test_a_large_ignored_tree_is_not_walked(self):
+        self.estate.commit({"live/main.tf": EMPTY, ".gitignore": "env/\nout/\n"})
+        self.estate.write({f"env/{i}/{j}/file": "" for i in range(60) for j in range(60)} |
+                          {"env/0/0/far/main.tf": backend("local"), "out/main.tf": backend("local")})
+        self.estate.says("check ./...", "not checked: `out` (")
+
     def test_a_nested_work_tree_is_no_twin(self):
         self.estate.commit({"app/main.tf": EMPTY + backend("local", f'path = "{self.home}/state"'),
                             "pravoc.hcl": block('roots "**"', 'environments = ["prod"]')})

@@ -26,6 +26,7 @@
 #include "tools/driver/compile/language.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/repository/directories.h"
+#include "tools/driver/repository/ignored_roots.h"
 #include "tools/driver/repository/link_resolver.h"
 #include "tools/driver/repository/pattern.h"
 
@@ -356,8 +357,8 @@ Repository changes_since(const std::vector<std::string>& commits, std::string st
 }
 
 // Without Git's list of files, only the directories with sources are candidates.
-void add_omitted_units(const std::vector<std::string>& arguments, AffectedRoots& out) {
-  for (const std::string& directory : repository::find_source_directories(arguments).units)
+void add_omitted_units(const repository::RootCandidates& found, AffectedRoots& out) {
+  for (const std::string& directory : found.units)
     if (!driver::has_sources(directory) && !driver::description_of(directory)->is_excluded)
       out.omitted.push_back({directory, OmittedRoot::Kind::Unit});
 }
@@ -385,7 +386,11 @@ AffectedRoots find_affected(const RootQuery& query) {
   AffectedRoots out = reach.finish();
   for (const std::string& directory : selection.absent)
     out.omitted.push_back({repository.shown(directory), OmittedRoot::Kind::Absent});
-  if (query.since.empty()) add_omitted_units(query.arguments, out);
+  const repository::RootCandidates found = repository::find_source_directories(query.arguments);
+  if (query.since.empty()) add_omitted_units(found, out);
+  if (query.only.empty())
+    for (const std::string& directory : repository::find_ignored_roots(found))
+      out.omitted.push_back({repository.shown(Scope(directory).directory), OmittedRoot::Kind::Ignored});
   return out;
 }
 

@@ -40,7 +40,7 @@ struct AffectedRoot {
 
 // A directory that may be an affected root, and is not listed.
 struct OmittedRoot {
-  enum class Kind : uint8_t { Hidden, Library, Module, Absent, Unit, Example, Pattern, Broken, Stateless };
+  enum class Kind : uint8_t { Hidden, Library, Module, Absent, Unit, Example, Pattern, Broken, Stateless, Ignored };
   std::string directory;
   Kind kind;
 };

@@ -50,6 +50,7 @@ class DirectorySearch {
     bool has_terraform = false;
     bool has_cue = false;
     bool has_links = false;
+    bool has_ignored = false;
     std::error_code ignored;
     for (const load::DirectoryEntry& entry : load::directory_entries(directory.written, ignored)) {
       const std::string& name = entry.name;
@@ -59,6 +60,7 @@ class DirectorySearch {
       };
       has_terraform = has_terraform || (load::is_configuration_name(name) && counts());
       has_cue = has_cue || (name.ends_with(".cue") && counts());
+      has_ignored |= !has_terraform && !has_cue && (load::is_configuration_name(name) || name.ends_with(".cue"));
       if (name.ends_with(".hcl") && !name.ends_with(".tftest.hcl"))
         out_.hcl_files.push_back(join_path(directory.written, name));
       if (load::is_test_name(name) && counts()) out_.with_tests.insert(clean_path(directory.written));
@@ -69,6 +71,8 @@ class DirectorySearch {
     }
     if (has_terraform || (has_cue && driver::has_sources(directory.written)))
       out_.directories.push_back(directory.written);
+    else if (has_ignored)
+      out_.ignored.push_back(directory.written);
     if (has_links) out_.linking.push_back(directory.written);
   }
 
@@ -77,8 +81,11 @@ class DirectorySearch {
     Path child{parent.written + (parent.written.ends_with('/') ? "" : "/") + entry.name,
                join_path(parent.real, entry.name)};
     const bool is_plain = entry.kind == load::FileKind::Directory;
-    if ((!is_plain && load::file_kind(child.written) != load::FileKind::Directory) || !filter_.enters(child.real))
+    if (!is_plain && load::file_kind(child.written) != load::FileKind::Directory) return;
+    if (!filter_.enters(child.real)) {
+      out_.ignored.push_back(child.written);
       return;
+    }
     if (std::error_code ignored; is_plain || !std::filesystem::is_symlink(child.written, ignored))
       queue_.push_back(std::move(child));
     else if (driver::has_sources(child.written))

@@ -23,6 +23,8 @@ struct RootCandidates {
   std::vector<std::string> hcl_files{};  // that may be Terragrunt's
   std::vector<std::string> linking{};    // the directories where a configuration file may be a link
   std::set<std::string> with_tests{};    // the directories that hold test files
+  // The nested work trees, the directories that Git ignores, and those whose sources it ignores.
+  std::vector<std::string> ignored{};
 };
 
 // The DIR of `DIR/...`, and nothing for any other argument.

@@ -9,6 +9,7 @@
 
 #include "ir/value/json_shapes.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/repository/ignored_roots.h"
 
 namespace pravo::cli {
 
@@ -37,6 +38,7 @@ constexpr OmissionText kOmissionTexts[] = {
     {affected::OmittedRoot::Kind::Broken, "broken", "no change reaches it, and it does not load; run `pravoc check`"},
     {affected::OmittedRoot::Kind::Stateless, "stateless",
      "it has no backend, so its state would be lost with the runner"},
+    {affected::OmittedRoot::Kind::Ignored, "ignored", repository::kIgnoredRootAdvice},
 };
 
 std::string line_of_root(const affected::AffectedRoot& root) {

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <CLI/Error.hpp>
 
 #include "ir/diagnostics/commands.h"
@@ -11,6 +12,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/check/fingerprint.h"
 #include "tools/driver/check/suppress.h"
+#include "tools/driver/repository/ignored_roots.h"
 #include "tools/pravoc/formats/github.h"
 #include "tools/pravoc/formats/junit.h"
 #include "tools/pravoc/formats/sarif.h"
@@ -37,6 +39,9 @@ bool CheckOutput::prepare(driver::CheckRequest& request, const std::vector<std::
   if (request.roots.from_pattern) driver::drop_excluded(request.roots.directories, arguments);
   if (request.roots.directories.empty())
     session_.err().write("Nothing to check: `pravoc.hcl` excludes every directory.\n");
+  if (const std::vector<std::string> ignored = repository::find_ignored_roots(request.roots); !ignored.empty())
+    print_note(runtime::visible_line(
+        fmt::format("not checked: `{}` ({})", fmt::join(ignored, "`, `"), repository::kIgnoredRootAdvice)));
   if (is_for_ci()) request.excerpts = driver::Excerpts::None;
   request.filter = [this](const driver::CheckedRoot& root, std::vector<driver::Finding>& findings) {
     if (baseline_ || is_for_ci()) driver::identify_findings(*root.compilation, findings);
