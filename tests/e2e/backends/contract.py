@@ -120,9 +120,10 @@ class Contract(contract_repository.RepositoryContract):
     def test_terraform_and_pravoc_exclude_each_other(self):
         module = 'resource "terraform_data" "a" {\n  triggers_replace = timestamp()%s}\n' % GATE
         theirs, ours = self.checkout(module, self.fixture.port, peer=True), self.checkout(module)
-        for holder, other in ((ours, theirs), (theirs, ours)):
+        for holder, other, refusal in ((ours, theirs, "Error acquiring the state lock"),
+                                       (theirs, ours, "[state-locked]")):
             running = self.hold(holder)
-            self.assertIn("Error acquiring the state lock", other.run("plan", "-no-color", code=1).output)
+            self.assertIn(refusal, other.run("plan", "-no-color", code=1).output)
             self.open_gate(holder)
             running.finish()
 

@@ -145,6 +145,17 @@ class Hints(ProjectCase):
         follow(self.project, self.says("test ./...", "[provider-missing]", code=1), "as in `pravoc init {}`")
         self.says("test ./...", "1 passed")
 
+    def test_only_tools_get_the_summaries_of_terraform(self):
+        self.write("main.tf", 'output "o" { value = var.v }')
+        title = "Reference to undeclared input variable"
+        shell = self.home / "terragrunt"
+        shell.symlink_to("/bin/sh")
+        for command in ("validate", "plan"):
+            self.assertNotIn(title, self.says(command, "[undeclared-variable]", code=1))
+            self.says(command, f"Error: {title}", program=self.project.link("terraform"), code=1)
+            self.assertIn(f"in Terraform: {title}",
+                          self.project.run("-c", f'"$0" {command}; true', PRAVOC, program=shell).stderr)
+
     def test_terragrunt_without_a_link(self):
         self.write({"main.tf": 'output "o" { value = 1 }', "terragrunt.hcl": ""})
         self.assertTrue(self.out("-version").startswith("pravoc "))

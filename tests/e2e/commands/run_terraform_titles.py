@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
 # ctest-timeout: 300
-"""Where pravoc says what Terraform calls an error, Terraform does call it that: each row is run by both programs."""
+"""Under the name `terraform`, an error has the summary that Terraform gives it: each row is run by both programs."""
 import contextlib
 import pathlib
 import re
@@ -96,11 +96,6 @@ def titles(answer):
     return set(re.findall(r"^(?:│ )?(?:Error|Warning): (.*)$", text, re.M))
 
 
-def noted(answer):
-    """What pravoc says that Terraform says."""
-    return set(re.findall(r"note: in Terraform: (.*)$", answer.stderr, re.M))
-
-
 def last_answer(tool, place, row):
     configuration, *commands = row
     configuration, _, lock = configuration.partition("=== .terraform.lock.hcl\n")
@@ -126,20 +121,21 @@ def last_answer(tool, place, row):
     return answer
 
 
-def compare(root, number, row):
+def compare(root, number, row, known):
     theirs = set(TERRAFORM.answer(f"row {number:02}", row, lambda terraform: sorted(
         titles(last_answer(terraform, root / f"{number}-terraform", row)))))
-    answer = last_answer(PRAVOC, root / f"{number}-pravoc", row)
-    ours = noted(answer)
-    expect(f"row {number}: Terraform says {sorted(theirs)}, pravoc says that it says {sorted(ours)}",
+    answer = last_answer(str(root / "terraform"), root / f"{number}-pravoc", row)
+    ours = titles(answer) & known
+    expect(f"row {number}: Terraform says {sorted(theirs)}, and pravoc {sorted(ours)}",
            theirs and theirs == ours, answer)
     return theirs
 
 
 def body(directory):
     root = pathlib.Path(directory)
-    found = set().union(*(compare(root, number, row) for number, row in enumerate(ROWS, 1)))
+    (root / "terraform").symlink_to(PRAVOC)
     known = set(re.findall(r'(?:kind, |return |[?:] )"([A-Z][^"]+)"', SOURCE.read_text())) - ELSEWHERE
+    found = set().union(*(compare(root, number, row, known) for number, row in enumerate(ROWS, 1)))
     expect("every title was compared", len(known) > 20 and known <= found, str(sorted(known - found)))
 
 

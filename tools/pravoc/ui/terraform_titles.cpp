@@ -10,6 +10,7 @@
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/testing.h"
+#include "tools/driver/compare/child.h"
 #include "tools/pravoc/terminal/program_name.h"
 
 namespace pravo::cli {
@@ -113,7 +114,10 @@ std::string_view terraform_title(const Diagnostic& diagnostic) {
 
 void add_terraform_titles(std::vector<Diagnostic>& diagnostics) {
   // Then each heading has its title.
-  if (stands_in_for() != Dialect::NotChosen) return;
+  if (diagnostics.empty() || stands_in_for() != Dialect::NotChosen) return;
+  // Its rules for retries search the output for Terraform's words. To a person the note says nothing new.
+  static const bool is_read_by_terragrunt = compare::is_started_by_terragrunt();
+  if (!is_read_by_terragrunt) return;
   std::set<std::string_view> told;
   for (Diagnostic& diagnostic : diagnostics) {
     const std::string_view title = terraform_title(diagnostic);

@@ -12,7 +12,7 @@ namespace pravo::cli {
 // Empty where there is none, or where several fit.
 std::string_view terraform_title(const Diagnostic& diagnostic);
 
-// Adds them as notes, each to the first diagnostic that has it.
+// If Terragrunt runs pravoc under its own name, adds them as notes, each to the first diagnostic that has it.
 void add_terraform_titles(std::vector<Diagnostic>& diagnostics);
 
 }  // namespace pravo::cli
