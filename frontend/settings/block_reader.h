@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "frontend/terraform/load/body.h"
+#include "frontend/settings/settings_schema.h"
 #include "ir/program/preflight_rules.h"
 
 namespace pravo::settings {
@@ -20,7 +20,7 @@ class BlockReader {
   BlockReader(load::FileContext& context, const load::RawBlock& block, const load::BodySchema& schema,
               std::string subject)
       : context_(context),
-        content_(load::read_body(context, block.body, schema)),
+        content_(read_settings_body(context, block.body, schema)),
         subject_(std::move(subject)),
         is_plan_(block.row->name == "plan" || block.row->name == "drift") {}
 

@@ -8,7 +8,7 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/plan_settings.h"
 #include "frontend/settings/repository_settings.h"
-#include "frontend/settings/settings_file.h"
+#include "frontend/settings/settings_schema.h"
 #include "frontend/terraform/load/body.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
@@ -19,13 +19,6 @@
 namespace pravo::settings {
 
 namespace {
-
-constexpr load::ArgumentRow kCheckSettingsArguments[] = {{"conventions"}, {"exclude"}, {"severity"}};
-constexpr std::string_view kEnvironmentLabel[] = {"name"};
-constexpr load::BlockRow kCheckSettingsBlocks[] = {{"environment", kEnvironmentLabel}};
-constexpr load::BodySchema kCheckSettingsBody{"the `check` block", kCheckSettingsArguments, kCheckSettingsBlocks};
-constexpr load::ArgumentRow kEnvironmentArguments[] = {{"var_files"}, {"workspace"}};
-constexpr load::BodySchema kEnvironmentBody{"an `environment` block", kEnvironmentArguments};
 
 constexpr std::pair<std::string_view, std::optional<Severity>> kSeverityNames[] = {
     {"error", Severity::Error}, {"warning", Severity::Warning}, {"note", Severity::Note}, {"off", std::nullopt}};
@@ -94,7 +87,7 @@ void read_environment_block(load::FileContext& context, const load::RawBlock& ra
       first != out.environments.end())
     diags.emit(raw.header, diag::DuplicateDeclaration, "environment", environment.name)
         .note(first->header, "first declared here");
-  const load::Content content = load::read_body(context, raw.body, kEnvironmentBody);
+  const load::Content content = read_settings_body(context, raw.body, kEnvironmentBody);
   if (const load::Expr workspace = content.value("workspace")) {
     const std::optional<std::string> name = load::constant_string(context.sources, workspace, diags);
     if (name && name->empty()) diags.emit(workspace.range(), diag::InvalidCheckSetting, "`workspace` is empty");
@@ -129,7 +122,7 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
   load::FileContext context{sources, names, diags, tree};
   CheckSettings out;
   SourceRange first;
-  const load::Content top = load::read_body(of_file, load::file_body(of_file), settings_file_schema());
+  const load::Content top = read_top_settings(of_file);
   for (const load::RawBlock& raw : top.blocks)
     if (raw.row->name == "roots") out.root_patterns.emplace_back(names.text(raw.labels[0].id), raw.header);
   for (const std::string_view name : {"accept_version", "dialect", "workspace_tag"})
@@ -152,7 +145,7 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
       continue;
     }
     first = raw.header;
-    const load::Content content = load::read_body(context, raw.body, kCheckSettingsBody);
+    const load::Content content = read_settings_body(context, raw.body, kCheckSettingsBody);
     if (const load::Expr flag = content.value("conventions"))
       out.conventions = load::constant_bool(sources, flag, diags);
     if (const load::Expr list = content.value("exclude")) read_exclude_patterns(context, list, out);

@@ -2,23 +2,15 @@
 
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/block_reader.h"
-#include "frontend/settings/settings_file.h"
+#include "frontend/settings/settings_schema.h"
 
 namespace pravo::settings {
 
-namespace {
-
-constexpr load::ArgumentRow kPlanArguments[] = {{"incremental"},   {"max_age"}, {"parallelism"},
-                                                {"allow_destroy"}, {"strict"},  {"ephemeral_max_age"}};
-constexpr load::BodySchema kPlanBody{"a `plan` block", kPlanArguments};
-
-}  // namespace
-
 std::vector<std::pair<std::string, SourceRange>> uninherited_plan_arguments(load::FileContext& context,
                                                                             const load::RawBlock& block) {
-  const load::Content content = load::read_body(context, block.body, kPlanBody);
+  const load::Content content = read_settings_body(context, block.body, kPlanBody);
   std::vector<std::pair<std::string, SourceRange>> out;
-  for (const load::ArgumentRow& row : kPlanArguments)
+  for (const load::ArgumentRow& row : kPlanBody.arguments)
     if (const load::Attribute* given = content.find(row.name); given != nullptr && row.name != "strict")
       out.emplace_back(row.name, given->range);
   return out;
@@ -46,7 +38,7 @@ PlanSettings read_plan_settings(const SourceManager& sources, FileId file, Names
   Diagnostics of_other_blocks;
   load::FileContext of_file{sources, names, of_other_blocks, tree};
   load::FileContext context{sources, names, diags, tree};
-  const load::Content top = load::read_body(of_file, load::file_body(of_file), settings_file_schema());
+  const load::Content top = read_top_settings(of_file);
   for (const load::RawBlock& block : top.blocks)
     if (block.row->name == "plan") return read_plan_block(context, block);
   return {};

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "frontend/hcl/parse.h"
-#include "frontend/settings/settings_file.h"
+#include "frontend/settings/settings_schema.h"
 #include "frontend/terraform/load/body.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
@@ -15,10 +15,6 @@
 namespace pravo::settings {
 
 namespace {
-
-constexpr load::ArgumentRow kRootsArguments[] = {{"backend"}, {"backend_files"}, {"environments"}, {"reads"},
-                                                 {"tags"},    {"var_files"},     {"variables"},    {"workspace"}};
-constexpr load::BodySchema kRootsBody{"a `roots` block", kRootsArguments};
 
 std::vector<std::string> constant_texts(load::FileContext& context, const load::Content& content,
                                         std::string_view name) {
@@ -67,7 +63,7 @@ RepositorySettings read_repository_settings(const SourceManager& sources, FileId
   diags.append(std::move(of_syntax));
   if (diags.error_count() > errors) return {};
   load::FileContext context{sources, names, diags, *out.tree};
-  const load::Content top = load::read_body(context, load::file_body(context), settings_file_schema());
+  const load::Content top = read_top_settings(context);
   const auto pattern_of = [&](const std::string& written, SourceRange range) {
     if (const std::string_view problem = pattern_problem(written); !problem.empty())
       diags.emit(range, diag::InvalidRootsSetting, problem);
@@ -81,7 +77,7 @@ RepositorySettings read_repository_settings(const SourceManager& sources, FileId
   for (const load::RawBlock& raw : top.blocks) {
     if (raw.row->name != "roots") continue;
     out.roots.push_back({pattern_of(std::string(names.text(raw.labels[0].id)), raw.header), raw.header,
-                         load::read_body(context, raw.body, kRootsBody)});
+                         read_settings_body(context, raw.body, kRootsBody)});
   }
   if (diags.error_count() > errors) return {};
   return out;

@@ -6,54 +6,12 @@
 #include "frontend/settings/block_reader.h"
 #include "frontend/settings/plan_settings.h"
 #include "frontend/settings/rule_reader.h"
+#include "frontend/settings/settings_schema.h"
 #include "ir/diagnostics/load.h"
 
 namespace pravo::settings {
 
 namespace {
-
-using load::ArgumentRow;
-using load::BodySchema;
-constexpr auto kRequired = load::Presence::Required;
-
-constexpr std::string_view kNameLabel[] = {"name"};
-constexpr std::string_view kPatternLabel[] = {"pattern"};
-constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
-                                              {"check"},
-                                              {"plan"},
-                                              {"drift"},
-                                              {"roots", kPatternLabel},
-                                              {"backend", kNameLabel},
-                                              {"location", kNameLabel},
-                                              {"read_errors", kNameLabel},
-                                              {"request_budget", kNameLabel},
-                                              {"must_not_exist", kNameLabel},
-                                              {"must_exist", kNameLabel},
-                                              {"must_hold", kNameLabel},
-                                              {"must_not_conflict", kNameLabel},
-                                              {"must_be_within", kNameLabel},
-                                              {"must_be_policy", kNameLabel},
-                                              {"must_allow_destroy", kNameLabel},
-                                              {"must_be_unused", kNameLabel},
-                                              {"must_be_empty", kNameLabel},
-                                              {"must_be_managed", kNameLabel},
-                                              {"manages", kNameLabel}};
-// Each has a reader of its own.
-constexpr ArgumentRow kSettingsArguments[] = {{"accept_version"},  {"dialect"},      {"exclude"},
-                                              {"external_states"}, {"public_names"}, {"secret_names"},
-                                              {"workspace_tag"}};
-constexpr ArgumentRow kPreflightArguments[] = {{"mode"}, {"timeout"}, {"request_timeout"}, {"skip"}};
-constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
-constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};
-
-constexpr ArgumentRow kBudgetArguments[] = {{"interval", kRequired}, {"timeout"}};
-constexpr ArgumentRow kDriftArguments[] = {{"exclude"}};
-constexpr BodySchema kDriftBody{"a `drift` block", kDriftArguments};
-constexpr BodySchema kBudgetBody{"a `request_budget` block", kBudgetArguments};
-constexpr BodySchema kSettingsBody{"the settings file", kSettingsArguments, kSettingsBlocks};
-constexpr BodySchema kPreflightBody{"a `preflight` block", kPreflightArguments};
-constexpr BodySchema kLocationBody{"a `location` block", kLocationArguments};
-constexpr BodySchema kReadErrorsBody{"a `read_errors` block", kReadErrorsArguments};
 
 void read_preflight(BlockReader& block, SettingsFile& out) {
   if (const std::optional<std::string> mode = block.text("mode")) {
@@ -67,8 +25,6 @@ void read_preflight(BlockReader& block, SettingsFile& out) {
 
 }  // namespace
 
-const load::BodySchema& settings_file_schema() { return kSettingsBody; }
-
 SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags,
                                 llvm::function_ref<bool(std::string_view)> wanted) {
   SettingsFile out;
@@ -77,7 +33,7 @@ SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names
   if (diags.error_count() > errors) return out;
   load::FileContext context{sources, names, diags, tree};
   std::map<std::string, SourceRange> declared;
-  for (const load::RawBlock& raw : load::read_body(context, load::file_body(context), kSettingsBody).blocks) {
+  for (const load::RawBlock& raw : read_top_settings(context).blocks) {
     const std::string_view type = raw.row->name;
     if (type == "backend" || type == "check" || type == "roots") continue;  // each has a reader of its own
     const std::string name(raw.labels.empty() ? type : names.text(raw.labels[0].id));

@@ -31,8 +31,6 @@ struct SettingsFile {
   std::map<std::string, RequestBudget> budgets;
 };
 
-const load::BodySchema& settings_file_schema();
-
 // Rules without a target whose type is `wanted` are left out, which saves compiling them. The rules refer to `names`.
 SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags,
                                 llvm::function_ref<bool(std::string_view)> wanted);

@@ -1,7 +1,7 @@
 #include "frontend/settings/workspace_setting.h"
 
 #include "frontend/hcl/parse.h"
-#include "frontend/terraform/load/body.h"
+#include "frontend/settings/settings_schema.h"
 #include "frontend/terraform/load/literal.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
@@ -21,10 +21,12 @@ std::optional<WorkspaceSetting> read_workspace_setting(const SourceManager& sour
         name == "public_names" || name == "secret_names")
       continue;
     if (name != "workspace_tag") {
+      const std::string place = place_of_setting(name);
       diags.emit(setting.range, diag::UnknownArgument, name, "the settings file")
-          .help(
-              "its arguments are `accept_version`, `dialect`, `exclude`, `external_states`, `public_names`, "
-              "`secret_names` and `workspace_tag`");
+          .help(!place.empty()
+                    ? place
+                    : "its arguments are `accept_version`, `dialect`, `exclude`, `external_states`, `public_names`, "
+                      "`secret_names` and `workspace_tag`");
     } else if (const std::optional<std::string> tag = load::constant_string(sources, setting.value, diags)) {
       if (tag->empty() || tag->find_first_of("= ") != std::string::npos)
         diags.emit(setting.range, diag::WorkspaceTag, "`workspace_tag` must be the name of a tag, such as \"stage\"");

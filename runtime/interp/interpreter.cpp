@@ -25,6 +25,34 @@ bool selects_remote_output(const ModuleBody& body, InstId inst) {
   });
 }
 
+// The help for an `attr` or an `index` that an object does not have. Each miss inside a `try` comes here, so the work
+// is bounded: of a large object it takes the names around the missing one in sorted order.
+std::string attributes_near(const Program& program, const Inst& inst, ValueRefs operands) {
+  constexpr size_t kMostNames = 8;
+  constexpr size_t kLongestName = 64;
+  if ((inst.kind != OpKind::Attr && inst.kind != OpKind::Index) || operands.empty()) return {};
+  const Value& object = *operands[0];
+  if (object.kind() != ValueKind::Object || any(object.marks())) return {};
+  // The choice of names would tell something about a marked key.
+  if (inst.kind == OpKind::Index && (operands[1]->kind() != ValueKind::String || any(operands[1]->marks()))) return {};
+  const std::string_view wanted =
+      inst.kind == OpKind::Attr ? program.text(NameId(inst.payload)) : operands[1]->as_string();
+  const size_t count = object.length();
+  if (count == 0) return "the object has no attributes";
+  const std::span<const Str> names = object.keys().all();
+  const auto at = static_cast<size_t>(std::ranges::lower_bound(names, wanted, {}, &Str::view) - names.begin());
+  const size_t end = std::min(count, std::max(at + kMostNames / 2, kMostNames));
+  std::string list;
+  size_t others = count;
+  for (size_t i = end - std::min(end, kMostNames); i < end; ++i) {
+    if (object.key(i).size() > kLongestName) continue;
+    list.append(list.empty() ? "`" : ", `").append(object.key(i).view()).push_back('`');
+    --others;
+  }
+  if (list.empty()) return {};
+  return fmt::format("available attributes: {}{}", list, others == 0 ? "" : fmt::format(" and {} more", others));
+}
+
 }  // namespace
 
 InstanceKey Domain::key(uint32_t row) const {
@@ -281,7 +309,8 @@ FaultIndex Interpreter::Machine::add_fault(Fault fault) {
   return static_cast<FaultIndex>(in_.faults_.size() - 1);
 }
 
-FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId inst, const EvalError& error) {
+FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId inst, const EvalError& error,
+                                           ValueRefs operands) {
   const ModuleBody& body = module.body();
   SourceRange range = body.range(inst);
   if (error.argument >= 0) {
@@ -299,9 +328,13 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
       frame_.in_marked_loop() && !is_deferred ? withheld(body.inst(inst).kind, error).text() : error.text();
   Diagnostic fault = make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text);
   if (!is_deferred) fault.cause = failure_cause(in_.program_, body.inst(inst), error);
+  // The elements of a marked collection carry no marks, but their names are secret.
+  if (error.kind == EvalErrorKind::Missing && !frame_.in_marked_loop())
+    fault.help = attributes_near(in_.program_, body.inst(inst), operands);
   if (error.kind == EvalErrorKind::Missing && selects_remote_output(body, inst)) {
     fault.range = body.range(inst);
-    fault.help =
+    if (!fault.help.empty()) fault.help += ". ";
+    fault.help +=
         "`#RemoteOutputs` leaves out sensitive outputs; read a secret from its store with an `#Ephemeral`. If the "
         "output is new, apply the other root first";
   }

@@ -378,10 +378,10 @@ void Interpreter::Machine::step_operands() {
     for (uint32_t i = 0; i < count; ++i) values.push_back(&value(*a.module, InstId(operands[i]), a.row));
   Result<Value> result = compute_and_mark({*a.module, a.row, a.inst, inst, values});
   if (interruption_.cuts_step()) return;
-  const bool ready = result.ok();
-  if (in_.options_.partial && ready && inst.kind == OpKind::Template) in_.host_.spend(steps_to_read(*result));
-  finish(std::move(result));
-  if (ready && !inst.domain.valid()) release_operands(a);
+  if (!result.ok()) return finish_fault(add_fault(*a.module, a.inst, result.error(), values));
+  if (in_.options_.partial && inst.kind == OpKind::Template) in_.host_.spend(steps_to_read(*result));
+  finish_ready(std::move(result).value());
+  if (!inst.domain.valid()) release_operands(a);
 }
 
 // try(...) and can(...): an argument that fails is no fault of theirs, and try looks at no argument after the first

@@ -251,7 +251,8 @@ class Interpreter::Machine {
   const Value& other_part_value(Frame& frame, InstId id);
 
   // --- faults
-  FaultIndex add_fault(const ModuleInstance& module, InstId inst, const EvalError& error);
+  // With its operands, the fault of an operation can say what they have instead.
+  FaultIndex add_fault(const ModuleInstance& module, InstId inst, const EvalError& error, ValueRefs operands = {});
   FaultIndex add_fault(Diagnostic diagnostic);
   FaultIndex add_fault(Fault fault);
   [[gnu::cold]] FaultIndex cycle_fault(const ModuleInstance& module, InstId inst);

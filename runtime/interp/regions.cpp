@@ -72,7 +72,8 @@ void Interpreter::Machine::assign(Frame& frame, InstId id, Slot result) {
 [[gnu::always_inline]] inline void Interpreter::Machine::run_operation(Frame& frame, const Operands& operands) {
   Result<Value> result = compute_and_mark(operands);
   if (!result.ok() || !in_.host_.spend(steps_of(operands.inst.kind, operands, *result))) [[unlikely]] {
-    const FaultIndex fault = add_fault(*frame.module, operands.id, result.ok() ? *too_many_steps() : result.error());
+    const FaultIndex fault =
+        add_fault(*frame.module, operands.id, result.ok() ? *too_many_steps() : result.error(), operands.values);
     return assign(frame, operands.id, faulty(fault, stand_in(frame, operands)));
   }
   Slot& target = frame.at(operands.id);

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include <llvm/ADT/SmallVector.h>
+#include <llvm/ADT/StringRef.h>
+
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/walk.h"
@@ -63,10 +66,44 @@ std::optional<TargetAddress> with_missing_wildcards(const PlanParts& with, const
   return all;
 }
 
-void report_unnamed(const PlanParts& with, const TargetAddress& option, std::span<const InstanceAddress> instances) {
+// The address among `there`, or the start of one, that differs from `written` only by a slip in one name.
+std::string meant_address(llvm::StringRef written, const std::vector<std::string>& there) {
+  llvm::SmallVector<llvm::StringRef> names;
+  written.split(names, '.');
+  for (size_t slip = names.size(); slip-- > 0;) {
+    const llvm::StringRef before(written.begin(), names[slip].begin() - written.begin());
+    const llvm::StringRef after = written.drop_front(before.size() + names[slip].size());
+    std::vector<std::string_view> others;
+    for (llvm::StringRef rest : there) {
+      if (!rest.consume_front(before)) continue;
+      const llvm::StringRef name = rest.take_front(rest.find('.'));
+      rest = rest.drop_front(name.size());
+      if (rest.consume_front(after) && (rest.empty() || rest.front() == '.') && name != names[slip])
+        others.emplace_back(name);
+    }
+    if (const std::string_view meant = closest_name(names[slip], others); !meant.empty())
+      return fmt::format("{}{}{}", before.str(), meant, after.str());
+  }
+  return {};
+}
+
+// A note for an address that names no block of the configuration and nothing in the state.
+std::string existing_blocks(const PlanParts& with, const TargetAddress& option) {
+  std::vector<std::string> there;
+  for (NodeIndex n = 0; n < with.graph.size() && with.graph[n].is_resource(); ++n)
+    there.push_back(with.graph.address(n));
+  with.plan.prior.for_each([&](const StateResource& resource) { there.push_back(resource.address.static_text()); });
+  const std::string written = option.to_string();
+  // These addresses have no keys, so the suggestion for an instance would select too much.
+  if (const std::string meant = option.has_keys() ? "" : meant_address(written, there); !meant.empty())
+    return fmt::format("did you mean `{}`?", meant);
+  return there.empty() ? "" : "available resources: " + choices(written, std::move(there));
+}
+
+void report_unnamed(const PlanParts& with, const TargetAddress& option, std::string note) {
   auto report = with.selection.has_targets() ? with.diags.emit({}, diag::TargetUnmatched, option.to_string())
                                              : with.diags.emit({}, diag::ExcludeUnmatched, option.to_string());
-  if (!instances.empty()) report.note({}, available(option, instances));
+  if (!note.empty()) report.note({}, std::move(note));
 }
 
 }  // namespace
@@ -75,8 +112,11 @@ bool check_named_blocks(const PlanParts& with) {
   if (!with.selection.active()) return true;
   const size_t errors = with.diags.error_count();
   const std::vector<bool> known = with.selection.known(with.plan.prior);
-  for (size_t i = 0; i < known.size(); ++i)
-    if (!known[i]) report_unnamed(with, with.selection.named().addresses()[i], {});
+  size_t reports = 0;
+  for (size_t i = 0; i < known.size(); ++i) {
+    const TargetAddress& option = with.selection.named().addresses()[i];
+    if (!known[i]) report_unnamed(with, option, reports++ < kMaxListings ? existing_blocks(with, option) : "");
+  }
   return with.diags.error_count() == errors;
 }
 
@@ -137,7 +177,7 @@ void check_named_instances(const PlanParts& with, const MoveRecord& moved) {
     if (!(option.has_keys() || there->by_path) || !there->complete ||
         (there->instances.empty() && !with.selection.has_targets()))
       continue;
-    report_unnamed(with, option, listed);
+    report_unnamed(with, option, listed.empty() ? "" : available(option, listed));
     ++reports;
   }
 }

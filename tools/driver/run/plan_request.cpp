@@ -5,14 +5,16 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/state/address_help.h"
 
 namespace pravo::driver {
 
 namespace {
 
 // The row's help describes Terraform's resources, which fits neither an action nor a specification.
-std::nullopt_t reject_address(const std::string& text, std::string_view wanted, Diagnostics& diags) {
-  diags.emit({}, diag::NotAnAddress, printable(text), wanted).help("");
+std::nullopt_t reject_address(const std::string& text, const AddressSyntax& syntax, std::string_view wanted,
+                              Diagnostics& diags) {
+  diags.emit({}, diag::NotAnAddress, printable(text), wanted).help(quoting_help(text, syntax));
   return std::nullopt;
 }
 
@@ -31,17 +33,17 @@ std::optional<runtime::PlanOptions> plan_options(const PlanRequest& request, con
     options.explained_output = *request.why;
     options.explained = TargetAddress::parse(*request.why, syntax);
     if (!options.explained && !request.why->starts_with("output."))
-      return reject_address(*request.why, "a module, a resource, an instance or an output", diags);
+      return reject_address(*request.why, syntax, "a module, a resource, an instance or an output", diags);
   }
   for (const std::string& text : request.replace) {
     std::optional<InstanceAddress> address = syntax.parse_instance(text);
-    if (!address) return reject_address(text, "a resource instance", diags);
+    if (!address) return reject_address(text, syntax, "a resource instance", diags);
     options.replace.push_back(std::move(*address));
   }
   for (const std::string& text : request.invoke) {
     std::optional<TargetAddress> action = TargetAddress::parse(text, syntax);
     if (!action || action->mode != ResourceMode::Action)
-      return reject_address(text, "an action, such as `action.TYPE.NAME`", diags);
+      return reject_address(text, syntax, "an action, such as `action.TYPE.NAME`", diags);
     options.kind = runtime::InvokePlan();
     options.targets.push_back(std::move(*action));
   }
@@ -65,7 +67,7 @@ std::optional<runtime::PlanOptions> generation_options(const PlanRequest& reques
 std::optional<runtime::PlanOptions> import_options(const std::string& address, const std::string& id,
                                                    const AddressSyntax& syntax, Diagnostics& diags) {
   const std::optional<InstanceAddress> instance = syntax.parse_instance(address);
-  if (!instance) return reject_address(address, "a resource instance", diags);
+  if (!instance) return reject_address(address, syntax, "a resource instance", diags);
   if (id.empty() || instance->resource.mode != ResourceMode::Managed) {
     diags.emit({}, diag::InvalidImportArgument,
                id.empty() ? "the import id is empty; specify the provider's id for the remote object"
@@ -84,7 +86,7 @@ bool parse_selection(const std::vector<std::string>& texts, const AddressSyntax&
   for (const std::string& text : texts) {
     std::optional<TargetAddress> target = TargetAddress::parse(text, syntax);
     if (!target) {
-      reject_address(text, "a module, a resource or an instance", diags);
+      reject_address(text, syntax, "a module, a resource or an instance", diags);
       return false;
     }
     if (target->mode == ResourceMode::Action) {

@@ -10,6 +10,7 @@
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/state/state_text.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/state/address_help.h"
 
 namespace pravo::driver {
 
@@ -18,7 +19,9 @@ namespace {
 void refuse_address(const std::string& text, const AddressSyntax& syntax, std::string_view wanted, Diagnostics& diags) {
   auto report =
       diags.emit({}, diag::NotAnAddress, printable(text), traits_of(syntax).path_addresses ? "a resource" : wanted);
-  if (traits_of(syntax).path_addresses)
+  if (std::string help = quoting_help(text, syntax); !help.empty())
+    report.help(std::move(help));
+  else if (traits_of(syntax).path_addresses)
     report.help(R"(an address is a CUE path, such as `site.token`, `pool[0]` or `zones."south-1"`)");
 }
 

@@ -1,0 +1,106 @@
+#!/usr/bin/env python3
+"""A name, an address or a setting that is almost right gets an error that leads to the right one."""
+import shlex
+import unittest
+
+from project_case import ProjectCase, block
+
+WEB = block('resource "terraform_data" "web"', 'for_each = toset(["blue", "a b"])')
+SPECIFICATION = """package p
+import "pravo.dev/providers/hashicorp/random"
+$random: random.#Provider
+zones: "south-1": $random.#Resource.random_pet & {}
+"""
+
+
+class Addresses(ProjectCase):
+    def offered(self, *arguments):
+        """The address that the help shows, as a shell reads it."""
+        errors = " ".join(self.fails_with("[not-an-address]", *arguments).split())
+        return shlex.split(errors.partition("inside single quotes: ")[2])[0]
+
+    def test_quotes_that_a_shell_has_removed(self):
+        self.write({"main.tf": WEB + block('module "m"', 'source = "./m"', 'for_each = toset(["x"])'),
+                    "m/main.tf": WEB})
+        self.apply()
+        for typed, meant in (("terraform_data.web[blue]", 'terraform_data.web["blue"]'),
+                             ("module.m[x].terraform_data.web[a b]", 'module.m["x"].terraform_data.web["a b"]')):
+            for command in ("plan -target={}", "plan -replace={}", "plan -exclude={}", "state show {}", "state list {}",
+                            "state rm -dry-run {}", "taint {}"):
+                self.assertEqual(self.offered(*(word.format(typed) for word in command.split())), meant, command)
+                self.assertNotIn("unmatched", self.pravoc(*(word.format(meant) for word in command.split())).stderr)
+        self.assertEqual(self.offered("import", "terraform_data.web[blue]", "1"), 'terraform_data.web["blue"]')
+        self.assertNotIn("quotes", self.says("plan -target=web[blue]", code=1))
+
+    def test_misspelt_group_of_a_specification(self):
+        self.write("main.cue", SPECIFICATION)
+        self.says("plan -target=zoens", "did you mean `zones`?")
+
+    def test_misspelt_selections(self):
+        self.write({"main.tf": WEB + block('module "network"', 'source = "./m"'), "m/main.tf": WEB})
+        for typed, meant in (("terraform_data.wbe", "terraform_data.web"), ("terraform_dta.web", "terraform_data.web"),
+                             ("module.netwrok", "module.network"),
+                             ("module.netwrok.terraform_data.web", "module.network.terraform_data.web")):
+            self.says(f"plan -target={typed}", f"did you mean `{meant}`?")
+            self.says(f"plan -exclude={typed}", f"did you mean `{meant}`?", "could be changed", code=1)
+        for typed in ("terraform_data.cache", 'terraform_data.wbe["blue"]'):
+            self.assertNotIn("did you mean", self.says(f"plan -target={typed}", "available", "`terraform_data.web`"))
+
+
+class Settings(ProjectCase):
+    def test_in_the_wrong_block(self):
+        self.write("main.tf", "")
+        for text, place in (("strict = true", "`strict` belongs in `plan { }`"),
+                            (block("check", "strict = true"), "`strict` belongs in `plan { }`"),
+                            (block("plan", 'mode = "off"'), "`mode` belongs in `preflight { }`"),
+                            (block("plan", 'dialect = "opentofu"'), "`dialect` belongs at the top level of the file"),
+                            (block('roots "."', "plan {}"), "`plan` belongs at the top level of the file"),
+                            (block('environment "dev"'), "`environment` belongs in `check { }`"),
+                            ("var_files = []", 'in `check { environment "..." { } }` or in `roots "..." { }`'),
+                            (block("plan", "strcit = true"), "did you mean `strict`?")):
+            with self.subTest(text):
+                self.write("pravoc.hcl", text + "\n")
+                self.says("check", place, code=1)
+        self.write("pravoc.hcl", "strict = true\n")
+        self.assertNotIn("Terraform", self.says("plan", "`strict` belongs in `plan { }`", code=1))
+
+    def test_of_a_specification(self):
+        self.write({"main.cue": SPECIFICATION, "pravoc.hcl": "strict = true\n"})
+        self.says("plan", "`strict` belongs in `plan { }`", code=1)
+
+
+class Attributes(ProjectCase):
+    def error_of(self, expression, value, *lines):
+        """The value comes from the environment, so only a plan knows its names."""
+        self.write("main.tf", block('variable "v"', "type = any", *lines) +
+                   block('resource "terraform_data" "a"', f"input = {expression}"))
+        return " ".join(self.says("plan", "[evaluation-failed]", code=1, TF_VAR_v=value).split())
+
+    def test_outputs_of_another_root(self):
+        self.write("net/main.tf", block('output "subnet_ids"', 'value = ["a"]'))
+        self.write("app/main.tf", block('output "o"', "value = data.terraform_remote_state.net.outputs.subnets") +
+                   block('data "terraform_remote_state" "net"', 'backend = "local"',
+                         'config = { path = "../net/terraform.tfstate" }'))
+        self.apply(cwd="net")
+        self.says("plan", "no attribute `subnets`", "available attributes: `subnet_ids`", cwd="app", code=1)
+
+    def test_the_list_is_short(self):
+        value = "{%s, %s = 1}" % (", ".join(f"name{i:03} = 1" for i in range(500)), "name250" + "x" * 300)
+        for expression in ("var.v.name250s", 'var.v["name250s"]', "[for o in [var.v] : o.name250s]"):
+            listed = self.error_of(expression, value).partition("available attributes: ")[2]
+            self.assertIn("`name250`", listed)
+            self.assertIn("and 494 more", listed)
+            self.assertLess(len(listed), 200)
+
+    def test_names_of_a_marked_value_stay_hidden(self):
+        value = "{ inner = { canary = 1 } }"
+        for expression in ("var.v.inner.x", 'var.v.inner["x"]', "[for o in var.v : o.x]", "values(var.v)[*].x",
+                           "[for o in var.v : [for p in [o] : p.x]]", "{ for k, n in var.v.inner : k => 1 }.x",
+                           "merge({ a = 1 }, var.v.inner).x", "zipmap(keys(var.v.inner), [1]).x",
+                           "{ (keys(var.v.inner)[0]) = 1 }.x", "{ a = 1 }[keys(var.v.inner)[0]]"):
+            self.assertIn("available attributes", self.error_of(expression, value), expression)
+            self.assertNotRegex(self.error_of(expression, value, "sensitive = true"), "canary|available", expression)
+
+
+if __name__ == "__main__":
+    unittest.main()
