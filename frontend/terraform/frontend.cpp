@@ -9,7 +9,6 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/repeated_keys.h"
 #include "frontend/terraform/load/store_block.h"
-#include "frontend/terraform/load/target.h"
 #include "frontend/terraform/load/variables.h"
 #include "frontend/terraform/lower/encryption_uses.h"
 #include "frontend/terraform/lower/lower.h"
@@ -42,8 +41,7 @@ bool sets_variable(std::string_view entry, std::string_view variable) {
                              [&](char before) { return entry.find(before + assignment) != std::string_view::npos; });
 }
 
-void add_providers(const load::Module& module, const SourceManager& sources, const Names& names,
-                   std::vector<ProviderRequirement>& out) {
+void add_providers(const load::Module& module, const Names& names, std::vector<ProviderRequirement>& out) {
   for (const load::RequiredProvider& required : module.required_providers) {
     std::string constraints;
     for (const std::string& part : required.version_constraints)
@@ -55,9 +53,9 @@ void add_providers(const load::Module& module, const SourceManager& sources, con
       out.push_back({module.provider_address(names.text(provider.local_name.id), names), provider.version,
                      provider.version_range});
   // A provider that is used without being required is in the default namespace. Its first use is enough.
-  std::unordered_set<std::string> seen;
+  std::unordered_set<std::string_view> seen;
   auto use = [&](std::string_view name, SourceRange range) {
-    if (seen.emplace(name).second) out.push_back({module.provider_address(name, names), "", range});
+    if (seen.insert(name).second) out.push_back({module.provider_address(name, names), "", range});
   };
   for (const load::ProviderConfig& provider : module.providers)
     use(names.text(provider.local_name.id), provider.header);
@@ -67,16 +65,13 @@ void add_providers(const load::Module& module, const SourceManager& sources, con
         resource.header);
   }
   // An import may be the only use, until its resource is generated.
-  std::set<std::pair<std::string_view, std::string_view>> declared;
+  std::set<std::pair<NameId, NameId>> declared;
   for (const load::Resource& resource : module.resources)
     if (!module.imports.empty() && resource.mode == load::ResourceMode::Managed)
-      declared.emplace(names.text(resource.type.id), names.text(resource.name.id));
+      declared.emplace(resource.type.id, resource.name.id);
   for (const load::Import& import : module.imports)
-    if (const auto to = load::target_of(sources, import.to);
-        to && to->modules.empty() && !declared.contains({to->type, to->name.name}))
-      use(import.provider ? names.text(import.provider->local_name.id)
-                          : std::string_view(to->type).substr(0, to->type.find('_')),
-          import.header);
+    if (import.type.valid() && !declared.contains({import.type, import.name}))
+      use(names.text(import.provider_name), import.header);
   for (const load::ModuleCall& call : module.calls)
     for (const auto& [inner, outer] : call.providers) use(names.text(outer.local_name.id), outer.range);
 }
@@ -129,7 +124,7 @@ class TerraformConfiguration : public Configuration {
 
   std::vector<ProviderRequirement> providers(bool with_tests) const override {
     std::vector<ProviderRequirement> out;
-    auto add = [&](const load::Module& module) { add_providers(module, sources_, names_, out); };
+    auto add = [&](const load::Module& module) { add_providers(module, names_, out); };
     if (with_tests)
       for_each_module(blocks_, add);
     else

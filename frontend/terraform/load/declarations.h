@@ -279,6 +279,10 @@ struct Import {
   Expr for_each;
   std::optional<ProviderRef> provider;
   SourceRange provider_range;
+  // Of a target in the module itself. They outlast the syntax of `to`.
+  NameId type;
+  NameId name;
+  NameId provider_name;  // the local name: that of `provider`, or else the prefix of the type
 };
 
 struct Moved {

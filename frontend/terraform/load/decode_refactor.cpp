@@ -60,6 +60,12 @@ void decode_import(FileContext& context, const RawBlock& block, Declarations& ou
       context.diags.emit(place, diag::InvalidAddress, "only managed resources can be imported");
       return;
     }
+    if (target->modules.empty()) {
+      import.type = context.names.intern(target->type);
+      import.name = context.names.intern(target->name.name);
+      import.provider_name = import.provider ? import.provider->local_name.id
+                                             : context.names.intern(target->type.substr(0, target->type.find('_')));
+    }
     // OpenTofu evaluates the key there, too.
     if (!import.for_each && !as_reference(context.sources, import.to))
       context.diags.emit(import.to.range(), diag::ImportKeyComputed);

@@ -29,12 +29,8 @@ void BodyLowering::lower_imports() {
     ImportTarget target;
     target.to = object_address(import.to).value_or("");
     target.range = import.to.range();
-    if (import.provider) {
-      target.provider_address = provider_address(import.provider->local_name.id);
-      target.provider = text(import.provider->range);
-    } else if (const std::optional<load::Target> to = load::target_of(shared_.sources, import.to)) {
-      target.provider_address = provider_address(name(to->type.substr(0, to->type.find('_'))));
-    }
+    if (import.provider_name.valid()) target.provider_address = provider_address(import.provider_name);
+    if (import.provider) target.provider = text(import.provider->range);
     Context context;
     if (import.for_each) {
       context.kind = Context::Kind::Block;
