@@ -64,6 +64,13 @@ class ReplacedBastion(ProjectCase):
         self.assertRegex(self.out("destroy", "-auto-approve"),
                          "(?s)app: Destruction complete.*main: Closing complete.*bastion: Destroying")
 
+    def test_drift_does_not_call_a_doubted_object_clean(self):
+        self.pravoc("taint", "terraform_data.bastion")
+        self.says("drift", "1 clean")
+        for request in ("PUT", POLICY, {"policy": "# narrow"}), ("DELETE", POLICY):
+            self.staging.call(*request)
+            self.says("drift", "1 of its objects may have drifted", code=1)
+
     def test_no_id_of_staging_gets_into_production(self):
         path = "sys/policies/acl/copies"
         self.write("copies.tf", COPIES)

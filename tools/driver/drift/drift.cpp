@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/runtime.h"
 #include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
@@ -47,7 +48,13 @@ class DriftReader : public RunListener {
     if (const size_t unread = count_objects(); unread > 0 && result.ok)
       out_.errors.push_back(
           fmt::format("{} of its objects wait for an unapplied change, and were not compared", unread));
-    return run->close() && result.ok;
+    const bool is_closed = run->close();
+    for (const runtime::InstanceChange& change : plan_->drift) doubted_.erase(change.address.to_string());
+    if (!doubted_.empty())
+      out_.errors.push_back(fmt::format(
+          "{} of its objects may have drifted, but the configuration of their provider waits for an unapplied change",
+          doubted_.size()));
+    return is_closed && result.ok;
   }
 
  private:
@@ -69,10 +76,12 @@ class DriftReader : public RunListener {
   }
 
   void report(const Compilation& compilation, const Diagnostics& reported) override {
-    // Warnings are about the plan, which nobody sees.
+    // Other warnings are about the plan, which nobody sees.
     Diagnostics errors;
-    for (const Diagnostic& d : reported.all())
+    for (const Diagnostic& d : reported.all()) {
       if (d.severity == Severity::Error) errors.add(d);
+      if (d.kind == diag::RefreshIgnored.kind || d.kind == diag::RefreshInDoubt.kind) doubted_.insert(d.address);
+    }
     errors = published_diagnostics(compilation, errors, plan_.get());
     add_error_lines(compilation, errors, out_.errors);
     runs_.report(out_.root, compilation, errors);
@@ -81,6 +90,7 @@ class DriftReader : public RunListener {
   RootRuns& runs_;
   RootDrift& out_;
   std::unique_ptr<runtime::Plan> plan_;
+  std::set<std::string> doubted_;  // the objects that differ from the state, if the right server has answered
 };
 
 // The roots of the repository that the command has not selected. A state that cannot be read accounts for nothing.
