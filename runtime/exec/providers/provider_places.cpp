@@ -46,8 +46,8 @@ bool can_select_server(std::string_view name, Type type) {
   if (type == Type::number() || type == Type::boolean())
     return names_place(llvm::StringRef(name).upper()) || ends_with_any(name, {"id", "db"});
   return !varies_between_runs(name) && !name.starts_with("ca_") &&
-         !ends_with_any(name,
-                        {"timeout", "interval", "ttl", "retry_mode", "user_agent", "token_name", "ca_certificate"});
+         !ends_with_any(name, {"timeout", "interval", "ttl", "retry_mode", "user_agent", "token_name", "_account_ids",
+                               "ca_certificate"});
 }
 
 ProviderDoubt doubt_of(const Value& config) {
