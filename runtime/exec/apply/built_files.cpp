@@ -91,44 +91,55 @@ bool names_file(const RunContext& context, const Value& value, const BuiltFile& 
   return found;
 }
 
+// Without dataflow: whether the change has the name of the file, or has its digest and runs a command.
+bool mentions_file(const ResourceInfo& info, const InstanceChange& change, const BuiltFile& file) {
+  return sends_file(change, file) ||
+         (change.action != Action::Update && !info.provisioners.empty() && has_text_with(change.after, file.signs));
+}
+
 // The evidence that a change needs a file, in ascending order.
 enum class FileUse : uint8_t {
   None,
-  Resembles,  // a text contains its name
-  Digest,     // the object has its digest, and runs a command
-  Possible,   // the path flows into a longer text
-  SamePath,   // an argument equals the path, which a key in a bucket may do too
-  Certain,    // the path flows into an argument that still names the file
+  Weak,      // an update leaves the path as it is, or an object with the digest runs a command
+  Possible,  // the path flows into a provisioner, or into a longer text
+  SamePath,  // an argument equals the path, which a key in a bucket may do too
+  Certain,   // the path flows into an argument that still names the file
 };
 
-FileUse use_by(const RunContext& context, const InstanceChange& change, const BuiltFile& file) {
+FileUse use_by(const RunContext& context, NodeIndex block, const InstanceChange& change, const BuiltFile& file) {
   const Order& order = *context.order;
-  const NodeIndex block = declared_block(order.graph, change.address.resource);
-  if (change.action == Action::NoOp || !change.after.is_compound() || block == kNoNode) return FileUse::None;
   const ResourceInfo& info = order.graph.info(block);
   const uint32_t module = order.graph[block].module;
-  const bool runs_command = change.action != Action::Update && !info.provisioners.empty();
-  FileUse use = runs_command && has_text_with(change.after, file.signs) ? FileUse::Digest : FileUse::None;
-  if (!sends_file(change, file)) return use;
+  FileUse use = FileUse::None;
+  for (const ProvisionerInfo& provisioner : info.provisioners) {
+    if (change.action == Action::Update || provisioner.on_destroy) continue;
+    if (has_text_with(change.after, file.signs)) use = std::max(use, FileUse::Weak);
+    if (gets_output_path(order, {module, provisioner.config}, file.source)) use = FileUse::Possible;
+  }
+  const InstId arguments = order.modules.body(module).operand(info.inst, 0);
   for (size_t i = 0; i < change.after.length(); ++i) {
     const Value& argument = change.after.element(i);
     if (!has_text_with(argument, {&file.signs.back(), 1})) continue;
-    const passes::ValuePart part{
-        module, order.modules.body(module).operand(info.inst, 0), {change.after.key(i).view()}};
-    const bool flows = gets_output_path(order, part, file.source);
-    if (names_file(context, argument, file))
-      use = std::max(use, flows ? FileUse::Certain : FileUse::SamePath);
-    else
-      use = std::max(use, flows && has_text_with(argument, {&file.path, 1}) ? FileUse::Possible : FileUse::Resembles);
+    const bool flows = gets_output_path(order, {module, arguments, {change.after.key(i).view()}}, file.source);
+    FileUse own = flows && has_text_with(argument, {&file.path, 1}) ? FileUse::Possible : FileUse::None;
+    if (names_file(context, argument, file)) own = flows ? FileUse::Certain : FileUse::SamePath;
+    use = std::max(use, sends_file(change, file) ? own : std::min(own, FileUse::Weak));
   }
   return use;
+}
+
+// kNoNode unless the change creates or updates a declared object.
+NodeIndex written_block(const RunContext& context, const InstanceChange& change) {
+  if (change.action == Action::NoOp || !change.after.is_compound()) return kNoNode;
+  return declared_block(context.order->graph, change.address.resource);
 }
 
 // The change with the best evidence.
 std::pair<FileUse, const InstanceChange*> user_of(const RunContext& context, const Plan& plan, const BuiltFile& file) {
   std::pair<FileUse, const InstanceChange*> best{FileUse::None, nullptr};
   for (const InstanceChange& change : plan.changes)
-    if (const FileUse use = use_by(context, change, file); use > best.first) best = {use, &change};
+    if (const NodeIndex block = written_block(context, change); block != kNoNode)
+      if (const FileUse use = use_by(context, block, change, file); use > best.first) best = {use, &change};
   return best;
 }
 
@@ -150,7 +161,10 @@ std::map<std::string, BuiltFile> built_files_of(const RunContext& context, const
 std::map<std::string, std::string> used_built_files(const RunContext& context, const Plan& plan) {
   std::map<std::string, std::string> out;
   for (const auto& [address, file] : built_files_of(context, plan))
-    if (user_of(context, plan, file).first != FileUse::None) out[address] = file.md5;
+    for (const InstanceChange& change : plan.changes)
+      if (const NodeIndex block = written_block(context, change);
+          block != kNoNode && mentions_file(context.order->graph.info(block), change, file))
+        out[address] = file.md5;
   return out;
 }
 
@@ -160,8 +174,9 @@ void check_built_files(const RunContext& context, const Plan& plan, Diagnostics&
     const std::optional<std::string> contents = read_file(context.environment.resolve(file.path), ignored);
     if (contents && llvm::toHex(md5(*contents), true) == file.md5) continue;
     const auto [use, user] = user_of(context, plan, file);
-    // A command may need only the digest. An upload of other contents would succeed, so less evidence refuses it.
-    if (use < (contents ? FileUse::Digest : FileUse::Possible)) continue;
+    // Most updates and commands work without the file. An upload of other contents would succeed, so less evidence
+    // refuses it.
+    if (use < (contents ? FileUse::Weak : FileUse::Possible)) continue;
     const bool is_refused = use >= (contents ? FileUse::SamePath : FileUse::Certain);
     Diagnostics found;
     found.emit({}, diag::FileChangedAfterPlan, fmt::format("the file that `{}` built", address))

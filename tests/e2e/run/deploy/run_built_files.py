@@ -62,6 +62,17 @@ class BuiltFiles(Roots):
     def test_a_command(self):
         self.assertEqual(self.verdicts(data("a", f'input = "unzip ${{{PATH}}}"')), ["warned"] * 2)
         self.assertEqual(self.verdicts(data("a", f"triggers_replace = {DIGEST}", runs("true"))), ["warned", "silent"])
+        self.assertEqual(self.verdicts(data("a", runs(f"echo ${{{PATH}}}"))), ["warned"] * 2)
+
+    def test_an_update_that_keeps_the_path(self):
+        self.write(ARCHIVE + data("a", f"triggers_replace = {PATH}", "input = 1"))
+        self.pravoc("init")
+        self.apply()
+        for size, is_missing in (2, False), (3, True):
+            self.write(ARCHIVE + data("a", f"triggers_replace = {PATH}", f"input = {size}"))
+            self.pravoc("plan", "-out=saved")
+            self.remove("build/app.zip") if is_missing else self.write("build/app.zip", "an older one")
+            self.assertEqual("may use it" in self.says("apply saved", "1 changed"), not is_missing)
 
 
 if __name__ == "__main__":
