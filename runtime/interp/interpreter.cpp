@@ -7,6 +7,7 @@
 #include "ir/eval/withheld.h"
 #include "ir/functions/failure_cause.h"
 #include "ir/program/deferred_error.h"
+#include "ir/program/target.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/interp/machine.h"
 
@@ -14,43 +15,36 @@ namespace pravo::runtime {
 
 namespace {
 
-// Whether `inst` is `other.outputs.name`, where `other` is a `#RemoteOutputs`.
-bool selects_remote_output(const ModuleBody& body, InstId inst) {
-  for (int step = 0; step < 2; ++step) {
-    if (body.inst(inst).kind != OpKind::Attr) return false;
-    inst = body.operand(inst, 0);
-  }
-  return std::ranges::any_of(body.resources, [&](const ResourceInfo& info) {
-    return info.inst == inst && info.provider_address == kPravoProvider;
-  });
+InstId behind_locals(const ModuleBody& body, InstId inst) {
+  while (body.inst(inst).kind == OpKind::Local) inst = body.operand(inst, 0);
+  return inst;
 }
 
-// The help for an `attr` or an `index` that an object does not have. Each miss inside a `try` comes here, so the work
-// is bounded: of a large object it takes the names around the missing one in sorted order.
-std::string attributes_near(const Program& program, const Inst& inst, ValueRefs operands) {
-  constexpr size_t kMostNames = 8;
-  constexpr size_t kLongestName = 64;
-  if ((inst.kind != OpKind::Attr && inst.kind != OpKind::Index) || operands.empty()) return {};
-  const Value& object = *operands[0];
-  if (object.kind() != ValueKind::Object || any(object.marks())) return {};
-  // The choice of names would tell something about a marked key.
-  if (inst.kind == OpKind::Index && (operands[1]->kind() != ValueKind::String || any(operands[1]->marks()))) return {};
-  const std::string_view wanted =
-      inst.kind == OpKind::Attr ? program.text(NameId(inst.payload)) : operands[1]->as_string();
-  const size_t count = object.length();
-  if (count == 0) return "the object has no attributes";
-  const std::span<const Str> names = object.keys().all();
-  const auto at = static_cast<size_t>(std::ranges::lower_bound(names, wanted, {}, &Str::view) - names.begin());
-  const size_t end = std::min(count, std::max(at + kMostNames / 2, kMostNames));
-  std::string list;
-  size_t others = count;
-  for (size_t i = end - std::min(end, kMostNames); i < end; ++i) {
-    if (object.key(i).size() > kLongestName) continue;
-    list.append(list.empty() ? "`" : ", `").append(object.key(i).view()).push_back('`');
-    --others;
-  }
-  if (list.empty()) return {};
-  return fmt::format("available attributes: {}{}", list, others == 0 ? "" : fmt::format(" and {} more", others));
+// The `#RemoteOutputs` or `terraform_remote_state` of which `inst` selects an output, as in `other.outputs.name`.
+const ResourceInfo* reader_of_output(const Program& program, const ModuleBody& body, InstId inst) {
+  if (body.inst(inst).kind != OpKind::Attr && body.inst(inst).kind != OpKind::Index) return nullptr;
+  inst = behind_locals(body, body.operand(inst, 0));
+  if (body.inst(inst).kind != OpKind::Attr || program.text(NameId(body.inst(inst).payload)) != "outputs")
+    return nullptr;
+  inst = behind_locals(body, body.operand(inst, 0));
+  if (body.inst(inst).kind == OpKind::At) inst = body.operand(inst, 0);
+  const auto reader = std::ranges::find(body.resources, inst, &ResourceInfo::inst);
+  if (reader == body.resources.end()) return nullptr;
+  const bool reads_state =
+      reader->provider_address == kPravoProvider || program.text(reader->type) == "terraform_remote_state";
+  return reads_state ? &*reader : nullptr;
+}
+
+// The names of outputs are written in a configuration. The keys of any other object may be secret without a mark, as in
+// a sensitive output of another root, so no message lists them.
+std::string available_outputs(const Program& program, const Inst& inst, ValueRefs operands) {
+  if (operands.empty() || operands[0]->kind() != ValueKind::Object || any(operands[0]->marks())) return {};
+  if (operands[0]->length() == 0) return {};
+  std::vector<std::string> names;
+  for (const Str& key : operands[0]->keys().all()) names.emplace_back(key.view());
+  // The choice of names would tell something about a computed key.
+  const std::string_view wanted = inst.kind == OpKind::Attr ? program.text(NameId(inst.payload)) : "";
+  return "available outputs: " + choices(wanted, std::move(names));
 }
 
 }  // namespace
@@ -328,10 +322,10 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
       frame_.in_marked_loop() && !is_deferred ? withheld(body.inst(inst).kind, error).text() : error.text();
   Diagnostic fault = make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text);
   if (!is_deferred) fault.cause = failure_cause(in_.program_, body.inst(inst), error);
-  // The elements of a marked collection carry no marks, but their names are secret.
-  if (error.kind == EvalErrorKind::Missing && !frame_.in_marked_loop())
-    fault.help = attributes_near(in_.program_, body.inst(inst), operands);
-  if (error.kind == EvalErrorKind::Missing && selects_remote_output(body, inst)) {
+  const ResourceInfo* reader =
+      error.kind == EvalErrorKind::Missing ? reader_of_output(in_.program_, body, inst) : nullptr;
+  if (reader != nullptr) fault.help = available_outputs(in_.program_, body.inst(inst), operands);
+  if (reader != nullptr && reader->provider_address == kPravoProvider) {
     fault.range = body.range(inst);
     if (!fault.help.empty()) fault.help += ". ";
     fault.help +=

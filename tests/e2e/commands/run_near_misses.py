@@ -69,37 +69,31 @@ class Settings(ProjectCase):
         self.says("plan", "`strict` belongs in `plan { }`", code=1)
 
 
-class Attributes(ProjectCase):
-    def error_of(self, expression, value, *lines):
-        """The value comes from the environment, so only a plan knows its names."""
-        self.write("main.tf", block('variable "v"', "type = any", *lines) +
-                   block('resource "terraform_data" "a"', f"input = {expression}"))
-        return " ".join(self.says("plan", "[evaluation-failed]", code=1, TF_VAR_v=value).split())
-
-    def test_outputs_of_another_root(self):
-        self.write("net/main.tf", block('output "subnet_ids"', 'value = ["a"]'))
-        self.write("app/main.tf", block('output "o"', "value = data.terraform_remote_state.net.outputs.subnets") +
-                   block('data "terraform_remote_state" "net"', 'backend = "local"',
+class Outputs(ProjectCase):
+    def error_of(self, expression, outputs):
+        self.write("net/main.tf", outputs)
+        self.write("app/main.tf", block('output "o"', f"value = {expression}") +
+                   block("locals", "net = data.terraform_remote_state.net[0].outputs") +
+                   block('data "terraform_remote_state" "net"', "count = 1", 'backend = "local"',
                          'config = { path = "../net/terraform.tfstate" }'))
         self.apply(cwd="net")
-        self.says("plan", "no attribute `subnets`", "available attributes: `subnet_ids`", cwd="app", code=1)
+        return " ".join(self.says("plan", "[evaluation-failed]", cwd="app", code=1).split())
+
+    def test_the_existing_outputs_are_named(self):
+        for expression in "data.terraform_remote_state.net[0].outputs.subnets", "local.net.subnets", 'local.net["x"]':
+            self.assertIn("available outputs: `subnet_ids`",
+                          self.error_of(expression, block('output "subnet_ids"', 'value = ["a"]')))
 
     def test_the_list_is_short(self):
-        value = "{%s, %s = 1}" % (", ".join(f"name{i:03} = 1" for i in range(500)), "name250" + "x" * 300)
-        for expression in ("var.v.name250s", 'var.v["name250s"]', "[for o in [var.v] : o.name250s]"):
-            listed = self.error_of(expression, value).partition("available attributes: ")[2]
-            self.assertIn("`name250`", listed)
-            self.assertIn("and 494 more", listed)
-            self.assertLess(len(listed), 200)
+        outputs = "".join(block(f'output "name{i:03}"', "value = 1") for i in range(500))
+        listed = self.error_of("local.net.name250s", outputs).partition("available outputs: ")[2]
+        self.assertIn("`name250`", listed)
+        self.assertLess(len(listed), 200)
 
-    def test_names_of_a_marked_value_stay_hidden(self):
-        value = "{ inner = { canary = 1 } }"
-        for expression in ("var.v.inner.x", 'var.v.inner["x"]', "[for o in var.v : o.x]", "values(var.v)[*].x",
-                           "[for o in var.v : [for p in [o] : p.x]]", "{ for k, n in var.v.inner : k => 1 }.x",
-                           "merge({ a = 1 }, var.v.inner).x", "zipmap(keys(var.v.inner), [1]).x",
-                           "{ (keys(var.v.inner)[0]) = 1 }.x", "{ a = 1 }[keys(var.v.inner)[0]]"):
-            self.assertIn("available attributes", self.error_of(expression, value), expression)
-            self.assertNotRegex(self.error_of(expression, value, "sensitive = true"), "canary|available", expression)
+    def test_the_keys_of_a_value_are_not_named(self):
+        secret = block('output "tokens"', 'value = { canary = "acme" }', "sensitive = true")
+        for expression in "local.net.tokens.x", 'local.net.tokens["x"]', "merge(local.net.tokens).x":
+            self.assertNotIn("canary", self.error_of(expression, secret))
 
 
 if __name__ == "__main__":

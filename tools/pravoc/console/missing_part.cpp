@@ -66,7 +66,8 @@ void explain_missing_part(const Program& program, const ModuleBody& body, InstId
     if (std::find(names.begin(), names.end(), *wanted) != names.end()) continue;
     if (attribute) diagnostic.range = {base.file, base.end, body.range(inst).end};
     const std::string_view meant = closest_name(*wanted, names);
-    if (!names.empty()) diagnostic.help = meant.empty() ? list_of(names) : fmt::format("did you mean `{}`?", meant);
+    if (diagnostic.help.empty())
+      diagnostic.help = meant.empty() ? list_of(names) : fmt::format("did you mean `{}`?", meant);
     return;
   }
 }
