@@ -30,6 +30,7 @@ class Addresses(ProjectCase):
                 self.assertEqual(self.offered(*(word.format(typed) for word in command.split())), meant, command)
                 self.assertNotIn("unmatched", self.pravoc(*(word.format(meant) for word in command.split())).stderr)
         self.assertEqual(self.offered("import", "terraform_data.web[blue]", "1"), 'terraform_data.web["blue"]')
+        self.assertEqual(self.offered("plan", "-target=terraform_data.web['blue']"), 'terraform_data.web["blue"]')
         self.assertNotIn("quotes", self.says("plan -target=web[blue]", code=1))
 
     def test_misspelt_group_of_a_specification(self):

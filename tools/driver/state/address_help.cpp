@@ -10,6 +10,7 @@ namespace pravo::driver {
 
 std::string quoting_help(std::string_view text, const AddressSyntax& syntax) {
   std::string quoted(text);
+  RE2::GlobalReplace(&quoted, R"(\['([^\]"']*)'\])", R"(["\1"])");
   // A key that is no number and no `[*]`.
   RE2::GlobalReplace(&quoted, R"(\[([^\]"]*[^\]"0-9*][^\]"]*)\])", R"(["\1"])");
   if (quoted == text || !TargetAddress::parse(quoted, syntax)) return {};
