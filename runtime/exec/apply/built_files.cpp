@@ -103,7 +103,7 @@ enum class FileUse : uint8_t {
   Weak,      // an update leaves the path as it is, or an object with the digest runs a command
   Possible,  // the path flows into a provisioner, or into a longer text
   SamePath,  // an argument equals the path, which a key in a bucket may do too
-  Certain,   // the path flows into an argument that still names the file
+  Certain,   // it flows into such an argument, or the object would be destroyed before its create fails
 };
 
 FileUse use_by(const RunContext& context, NodeIndex block, const InstanceChange& change, const BuiltFile& file) {
@@ -122,7 +122,8 @@ FileUse use_by(const RunContext& context, NodeIndex block, const InstanceChange&
     if (!has_text_with(argument, {&file.signs.back(), 1})) continue;
     const bool flows = gets_output_path(order, {module, arguments, {change.after.key(i).view()}}, file.source);
     FileUse own = flows && has_text_with(argument, {&file.path, 1}) ? FileUse::Possible : FileUse::None;
-    if (names_file(context, argument, file)) own = flows ? FileUse::Certain : FileUse::SamePath;
+    if (names_file(context, argument, file))
+      own = flows || is_replace(change.action) ? FileUse::Certain : FileUse::SamePath;
     use = std::max(use, sends_file(change, file) ? own : std::min(own, FileUse::Weak));
   }
   return use;

@@ -532,7 +532,8 @@ bool Run::accept_saved_plan(const SavedPlan& saved) {
   if (preflight_.mode != PreflightMode::Off)
     add_rules_for_state(*compilation_, settings_.directory, plan.prior, preflight_);
   runtime::report_diverging_secrets(plan, *context_->order, *providers_, diags);
-  return runtime::check_accounts(*context_, *providers_, plan, diags);
+  // The warnings come before the changes that they are about.
+  return runtime::check_accounts(*context_, *providers_, plan, diags) && report();
 }
 
 runtime::ApplyRecords Run::records_for(const runtime::Plan& plan) const {

@@ -59,6 +59,21 @@ class BuiltFiles(Roots):
     def test_a_literal_that_equals_the_path(self):
         self.assertEqual(self.verdicts(data("a", f'input = ["./build/app.zip", {DIGEST}]')), ["refused", "warned"])
 
+    def test_a_replacement_destroys_nothing_that_it_cannot_create(self):
+        self.write(ARCHIVE + data("a", 'input = "build/app.zip"'))
+        self.pravoc("init")
+        self.apply()
+        self.pravoc("plan", "-out=saved", "-replace=terraform_data.a")
+        self.remove("build/app.zip")
+        self.refused("file-changed-after-plan", "apply", "saved")
+
+    def test_the_warning_precedes_the_changes(self):
+        self.write(ARCHIVE + data("a", runs(f"echo ${{{PATH}}}")))
+        self.pravoc("init")
+        self.pravoc("plan", "-out=saved")
+        self.remove("build/app.zip")
+        self.assertRegex(self.out("apply", "-json", "saved"), "(?s)file-changed-after-plan.*apply_start")
+
     def test_a_command(self):
         self.assertEqual(self.verdicts(data("a", f'input = "unzip ${{{PATH}}}"')), ["warned"] * 2)
         self.assertEqual(self.verdicts(data("a", f"triggers_replace = {DIGEST}", runs("true"))), ["warned", "silent"])
