@@ -336,7 +336,7 @@ ImportOutput import_object(provider::Provider& provider, std::string_view type, 
 }
 
 PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
-  if (input.provider_unknown) return plan_with_unknown_provider(provider, input);
+  if (input.doubt != ProviderDoubt::None) return plan_with_unknown_provider(provider, input);
   if (input.only_reads_changes) {
     PlanInput attempt = input;
     attempt.only_reads_changes = attempt.refresh.refresh = false;

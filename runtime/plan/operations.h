@@ -87,7 +87,6 @@ struct PlanInput {
   std::optional<RefreshOutput> refreshed;  // if `refresh` was done before
   bool only_reads_changes = false;         // refresh only if the record shows a change
   bool only_reads = false;                 // nothing is validated or planned
-  bool provider_unknown = false;           // its configuration has unknown values, so it may reach another server
   ProviderDoubt doubt = ProviderDoubt::None;
 };
 
@@ -95,8 +94,8 @@ struct PlanOutput {
   bool failed = false;
   bool unread = false;
   bool is_deferred = false;      // it has failed, but the provider expects a later plan to succeed
-  bool refresh_ignored = false;  // because of `provider_unknown`
-  // Not null: because of `provider_unknown`, this is the plan of the record, and that is the plan of a different
+  bool refresh_ignored = false;  // because of `doubt`
+  // Not null: because of `doubt`, this is the plan of the record, and that is the plan of a different
   // answer.
   std::shared_ptr<const PlanOutput> of_answer;
   provider::Messages messages;

@@ -27,7 +27,7 @@ bool hides_change(const Value& recorded, const Value& found, const Value& planne
 }  // namespace
 
 PlanOutput plan_with_unknown_provider(provider::Provider& provider, PlanInput input) {
-  input.provider_unknown = false;
+  const ProviderDoubt doubt = std::exchange(input.doubt, ProviderDoubt::None);
   PlanOutput as_read = plan_object(provider, input);
   const RefreshOutput& read = as_read.refreshed;
   if (as_read.failed || read.current.equals_raw(read.recorded)) return as_read;
@@ -37,12 +37,12 @@ PlanOutput plan_with_unknown_provider(provider::Provider& provider, PlanInput in
   PlanOutput of_record = plan_object(provider, input);
   of_record.refresh_ignored = read.current.is_null() || (is_replace(as_read.action) && !is_replace(of_record.action));
   if (of_record.refresh_ignored) return of_record;
-  if (of_record.failed || !input.import.empty() || input.doubt == ProviderDoubt::None) return as_read;
+  if (of_record.failed || !input.import.empty()) return as_read;
   const bool hides =
       of_record.action != Action::NoOp && !is_replace(as_read.action) &&
       (as_read.action != of_record.action || hides_change(read.recorded, read.current, of_record.planned));
   // Other objects must not get the ids of another server.
-  if (!hides && input.doubt != ProviderDoubt::Server) return as_read;
+  if (!hides && doubt != ProviderDoubt::Server) return as_read;
   of_record.of_answer = std::make_shared<PlanOutput>(std::move(as_read));
   return of_record;
 }

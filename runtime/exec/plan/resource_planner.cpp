@@ -147,13 +147,13 @@ Step<> ResourcePlanner::take_answer(const ManagedInstance& instance, const PlanO
 
 // A provider with an unknown address uses a default one.
 Step<> ResourcePlanner::report_doubtful_refresh(const ManagedInstance& instance, const PlanOutput& answer) {
-  if (!with_.walk.has_unknown_config({with_.walk.provider_of(instance.task), false})) return {};
+  const ProviderDoubt doubt = with_.walk.doubt_about(with_.walk.provider_of(instance.task));
+  if (doubt == ProviderDoubt::None) return {};
   const std::string name = instance.address.to_string();
   const auto report = [&](auto row, const auto&... arguments) {
     return with_.diags.emit(instance.info.range, row, name, arguments...).address(name);
   };
   const RefreshOutput& read = (answer.of_answer ? *answer.of_answer : answer).refreshed;
-  const ProviderDoubt doubt = with_.walk.doubt_about(with_.walk.provider_of(instance.task));
   if (answer.refresh_ignored) {
     report(diag::RefreshIgnored);
   } else if (const std::string dispute = doubt_about_change(instance.type.block, answer); !dispute.empty()) {
@@ -161,8 +161,7 @@ Step<> ResourcePlanner::report_doubtful_refresh(const ManagedInstance& instance,
     return Halt::Failed;
   } else if (!answer.import.empty() && doubt == ProviderDoubt::Server) {
     report(diag::ReadInDoubt);
-  } else if (doubt != ProviderDoubt::None && !read.current.is_null() &&
-             !same_but_for_unset(read.recorded, read.current)) {
+  } else if (!read.current.is_null() && !same_but_for_unset(read.recorded, read.current)) {
     report(diag::RefreshInDoubt, answer.of_answer ? "the plan uses the state" : "the plan uses that answer");
   }
   return {};

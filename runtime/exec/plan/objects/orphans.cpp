@@ -185,7 +185,7 @@ Step<> Orphans::ask_provider(TaskId task, const Orphan& orphan) {
   const bool is_told = input->refresh.refresh && !input->refreshed;
   records_.source.describe(orphan.address, orphan.object, with_.configs[orphan.config].address, *input);
   input->only_reads = orphan.is_probe || with_.is_refresh();
-  input->provider_unknown = with_.walk.has_unknown_config({orphan.config, false});
+  input->doubt = with_.walk.doubt_about(orphan.config);
   input->config = Value::null(type->block.type);
   input->options.guard = with_.reporter.guard_for(with_.configs[orphan.config].address, input->config);
   provider = with_.walk.with_double(provider, orphan.config, orphan.address, orphan.object, *type, input->config,

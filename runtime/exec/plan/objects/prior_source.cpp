@@ -49,9 +49,7 @@ Step<> PriorSource::locate(const ManagedInstance& instance, PlanInput& input) {
   const bool must_read =
       has_earlier_provider || (record != nullptr && record->provider_key != with_.provider_of(task).key);
   // What a specification's new provider does not find stays in the state, for the earlier one to destroy.
-  input.provider_unknown =
-      !has_earlier_provider && with_.walk.has_unknown_config({with_.walk.provider_of(task), false});
-  input.doubt = with_.walk.doubt_about(with_.walk.provider_of(task));
+  if (!has_earlier_provider) input.doubt = with_.walk.doubt_about(with_.walk.provider_of(task));
   input.refresh.refresh = with_.options.refresh || must_read;
   if (!input.import.empty() || (record != nullptr && input.refresh.refresh))
     PRAVO_AWAIT(obstacles_.require_readable(task));
