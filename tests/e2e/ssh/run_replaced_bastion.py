@@ -69,7 +69,8 @@ class ReplacedBastion(ProjectCase):
         self.says("drift", "1 clean")
         for request in ("PUT", POLICY, {"policy": "# narrow"}), ("DELETE", POLICY):
             self.staging.call(*request)
-            self.says("drift", "1 of its objects may have drifted", code=1)
+            self.says("drift", "`vault_policy.app` may have drifted", code=1)
+            self.says("drift -exclude=vault_policy.app", "1 clean")
 
     def test_no_id_of_staging_gets_into_production(self):
         path = "sys/policies/acl/copies"

@@ -68,12 +68,7 @@ class DriftJudge {
   }
 
   bool is_excluded(const runtime::InstanceChange& change, std::string_view attribute) const {
-    for (const std::string& address : {change.address.to_string(), change.address.resource.static_text()})
-      for (const std::string& exclusion : context_.exclusions)
-        if (const std::string path = fmt::format("{}.{}.", address, attribute);
-            path.starts_with(exclusion + '.') || path.starts_with(exclusion + '['))
-          return true;
-    return !change.deposed.empty();
+    return is_excluded_from_drift(context_, change, attribute);
   }
 
   // By attribute. Where the configuration sets the attribute, its plan decides instead.
@@ -162,6 +157,16 @@ void add_drift_row(std::vector<ReviewChange>& rows, ReviewChange row) {
   same->attributes += ", " + row.attributes;
   same->drifted.push_back(row.drifted.front());
   same->diff.insert(same->diff.end(), row.diff.begin(), row.diff.end());
+}
+
+bool is_excluded_from_drift(const DriftContext& context, const runtime::InstanceChange& change,
+                            std::string_view attribute) {
+  for (const std::string& address : {change.address.to_string(), change.address.resource.static_text()})
+    for (const std::string& exclusion : context.exclusions)
+      if (const std::string path = fmt::format("{}.{}.", address, attribute);
+          path.starts_with(exclusion + '.') || path.starts_with(exclusion + '['))
+        return true;
+  return !change.deposed.empty();
 }
 
 ClassifiedDrift classify_drift(const runtime::Plan& plan, const runtime::Order& order,

@@ -33,6 +33,9 @@ struct DriftContext {
 // Of a normal plan whose secrets were traced.
 ClassifiedDrift classify_drift(const runtime::Plan& plan, const runtime::Order& order,
                                runtime::RegistrySchemas& schemas, const DriftContext& context);
+// Whether an exclusion covers the attribute or, if that is empty, the whole object.
+bool is_excluded_from_drift(const DriftContext& context, const runtime::InstanceChange& change,
+                            std::string_view attribute);
 // Joins it with the row of the same object, if there is one.
 void add_drift_row(std::vector<ReviewChange>& rows, ReviewChange row);
 

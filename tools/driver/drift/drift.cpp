@@ -42,22 +42,34 @@ class DriftReader : public RunListener {
     runtime::PlanResult result = run->plan(*options, state->clone());
     plan_ = std::move(result.plan);
     if (!plan_) return false;
-    static_cast<ClassifiedDrift&>(out_) =
-        classify_drift(*plan_, *run->context().order, run->schemas(),
-                       {*state, rules, out_.managed, std::move(exclusions), directory, has_own_files});
+    const DriftContext context{*state, rules, out_.managed, std::move(exclusions), directory, has_own_files};
+    static_cast<ClassifiedDrift&>(out_) = classify_drift(*plan_, *run->context().order, run->schemas(), context);
     if (const size_t unread = count_objects(); unread > 0 && result.ok)
       out_.errors.push_back(
           fmt::format("{} of its objects wait for an unapplied change, and were not compared", unread));
     const bool is_closed = run->close();
-    for (const runtime::InstanceChange& change : plan_->drift) doubted_.erase(change.address.to_string());
-    if (!doubted_.empty())
-      out_.errors.push_back(fmt::format(
-          "{} of its objects may have drifted, but the configuration of their provider waits for an unapplied change",
-          doubted_.size()));
+    report_doubted(context);
     return is_closed && result.ok;
   }
 
  private:
+  // The plan has used the state in place of their answers, so it shows no drift for them.
+  void report_doubted(const DriftContext& context) {
+    for (const runtime::InstanceChange& change : plan_->drift) doubted_.erase(change.address.to_string());
+    std::vector<std::string> names;
+    for (const runtime::InstanceChange& change : plan_->changes)
+      if (std::string address = change.address.to_string(); doubted_.contains(address) &&
+                                                            change.action != runtime::Action::Delete &&
+                                                            !is_excluded_from_drift(context, change, ""))
+        names.push_back(change.address.resource.static_text());
+    if (!names.empty())
+      out_.errors.push_back(
+          fmt::format("`{}`{} may have drifted, but the configuration of its provider waits for an unapplied change; "
+                      "`pravoc plan` shows which",
+                      runtime::visible_line(names.front()),
+                      names.size() == 1 ? "" : fmt::format(" and {} more", names.size() - 1)));
+  }
+
   // Returns how many were not read.
   size_t count_objects() {
     std::set<InstanceAddress> read;
