@@ -44,7 +44,8 @@ class BuiltFiles(Roots):
 
     def test_a_key_that_resembles_the_path(self):
         for key in ('"releases/app.zip"', '"app.zip"', f"basename({PATH})"):
-            self.assertEqual(self.verdicts(data("a", f"input = {{ key = {key}, hash = {DIGEST} }}")), ["silent"] * 2, key)
+            function = data("a", f"input = {{ key = {key}, hash = {DIGEST} }}")
+            self.assertEqual(self.verdicts(function), ["silent"] * 2, key)
 
     def test_an_archive_that_is_uploaded_already(self):
         upload = data("object", f'input = {{ key = "releases/app.zip", source = {PATH} }}')

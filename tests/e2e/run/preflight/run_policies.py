@@ -66,7 +66,8 @@ class Policies(ProjectCase):
                  "aws_iam_role": ("assume_role_policy", {"Principal": "*"}),
                  "aws_s3_bucket_policy": ('bucket = "b"\n  policy', {"Principal": "*", "Resource": "arn:aws:s3:::b"})}
         for fault, refused in [({"Effect": "allow"}, {"aws_iam_policy"}), ({"Sid": "Same"}, {"aws_iam_policy"}),
-                               ({"Sid": "a_b"}, {"aws_iam_policy", "aws_iam_role"}), ({"Effect": "Permit"}, set(kinds))]:
+                               ({"Sid": "a_b"}, {"aws_iam_policy", "aws_iam_role"}),
+                               ({"Effect": "Permit"}, set(kinds))]:
             for kind, (argument, elements) in kinds.items():
                 document = json.dumps({"Statement": [{"Effect": "Allow", "Action": "*"} | elements | fault] * 2})
                 self.write(f"{kind}.tf", block(f'resource "{kind}" "p"', f"{argument} = jsonencode({document})"))
