@@ -178,7 +178,8 @@ class KilledRecoveries(KillCase):
             self.kill_at(self.fresh(), lambda exchange: mentions(exchange.request, '{"journal":')
                          and next(segments) == 3, "apply", "-auto-approve", "-lock-timeout=60s", "-parallelism=2")
             checkout = self.fresh()
-            self.after_kill(checkout, "plan")
+            plan = self.after_kill(checkout, "plan", code=None)
+            self.assertTrue(plan.code == 0 or stopped_creates(plan.output), plan)
             requests = itertools.count(1)
             killed = self.kill_at(checkout, lambda exchange: next(requests) == request,
                                   "apply", "-auto-approve", "-refresh-only", "-lock-timeout=60s")

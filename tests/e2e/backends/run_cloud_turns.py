@@ -34,6 +34,8 @@ class Turns:
             project = self.root(**self.extra)
             project.run("init", program=program)
             records.append(json.loads((project.path / ".terraform/terraform.tfstate").read_text())["backend"])
+        # pravoc omits the unset arguments.
+        records[0]["config"] = {name: value for name, value in records[0]["config"].items() if value is not None}
         self.assertEqual(*records)
 
     def test_workspaces(self):
