@@ -42,7 +42,7 @@ bool names_place(llvm::StringRef name) {
 
 // Any text may be an address, unless its name says otherwise. A number or a flag is a limit or a switch, unless it is
 // named like `port` or `org_id`.
-bool can_select_server(std::string_view name, Type type) {
+bool can_select_server(std::string_view name, const Type& type) {
   if (type == Type::number() || type == Type::boolean())
     return names_place(llvm::StringRef(name).upper()) || ends_with_any(name, {"id", "db"});
   return !varies_between_runs(name) && !name.starts_with("ca_") &&
