@@ -6,6 +6,7 @@ import json
 import re
 import unittest
 
+from backend_records import without_unset
 from cloud_project import APPLY, PRAVOC, CloudTest
 import mock_entra
 import mock_google_identity
@@ -34,9 +35,7 @@ class Turns:
             project = self.root(**self.extra)
             project.run("init", program=program)
             records.append(json.loads((project.path / ".terraform/terraform.tfstate").read_text())["backend"])
-        # pravoc omits the unset arguments.
-        records[0]["config"] = {name: value for name, value in records[0]["config"].items() if value is not None}
-        self.assertEqual(*records)
+        self.assertEqual(*map(without_unset, records))
 
     def test_workspaces(self):
         project = self.root().apply()

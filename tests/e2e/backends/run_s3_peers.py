@@ -8,6 +8,7 @@ import unittest
 
 import fixture_s3
 import s3_case
+from backend_records import without_unset
 
 PEERS = [fixture_s3.peers.program(name) for name in ("terraform-1.15", "tofu")]
 
@@ -36,7 +37,7 @@ class Peers(s3_case.S3Case):
         self.init(assume_role=role, allowed_account_ids=["123456789012", "1"], max_retries=3, encrypt=True)
         ours = self.record()
         self.init_peer(PEERS[0])
-        self.assertEqual(ours, self.record())
+        self.assertEqual(without_unset(ours), without_unset(self.record()))
 
     def test_no_journal_is_a_workspace(self):
         for number, prefix in enumerate(("env:", "", "a b+c/d", "state3.pravoc")):
