@@ -26,6 +26,8 @@ struct ValuePart {
   ValuePart under(std::string_view key) const;
   ValuePart in_element() const;
   ValuePart whole() const;
+  // The attribute that is read of an object; empty if it may be any.
+  std::string_view attribute() const { return path.empty() || path.back().empty() ? whole().selected : path.back(); }
 };
 
 class Slice {

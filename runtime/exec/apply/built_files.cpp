@@ -69,8 +69,7 @@ bool gets_output_path(const Order& order, passes::ValuePart value, NodeIndex sou
   slice.run([&](const passes::ValuePart& part) {
     const OpKind kind = order.modules.body(part.module).inst(part.id).kind;
     if (part.module == order.graph[source].module && part.id == order.graph.info(source).inst) {
-      const std::string_view read =
-          part.path.empty() || part.path.back().empty() ? part.whole().selected : part.path.back();
+      const std::string_view read = part.attribute();
       found = found || read.empty() || read == "output_path";
     }
     return !found && kind != OpKind::Resource && kind != OpKind::Data;

@@ -37,8 +37,7 @@ DataAttributes data_behind_unseen_parts(const runtime::Order& order, const runti
     const ModuleBody& body = order.modules.body(part.module);
     const OpKind kind = body.inst(part.id).kind;
     if (kind != OpKind::Data) return kind != OpKind::Resource && kind != OpKind::Ephemeral;
-    out.emplace(part.module, part.id.index,
-                part.path.empty() || part.path.back().empty() ? part.whole().selected : part.path.back());
+    out.emplace(part.module, part.id.index, part.attribute());
     // Only the apply may read it, as it does a policy document with an unknown id.
     slice.add({part.module, body.operand(part.id, 0)});
     return false;

@@ -51,8 +51,7 @@ bool ReadAttributes::visit(const passes::ValuePart& part) {
   // What is read depends on all of its arguments.
   if (kind == OpKind::Data || kind == OpKind::Ephemeral) slice_.add({part.module, body.operand(part.id, 0)});
   if (kind != OpKind::Resource) return true;
-  const std::string_view name =
-      part.path.empty() || part.path.back().empty() ? part.whole().selected : part.path.back();
+  const std::string_view name = part.attribute();
   // The keys of a collection change with the objects that it has.
   read_.emplace(part.module, part.id.index, name == passes::ValuePart::kOnlyKeys ? "id" : name);
   return false;
