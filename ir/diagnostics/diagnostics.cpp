@@ -76,6 +76,19 @@ void Diagnostics::set_severity(Severity severity, const std::function<bool(const
   recount();
 }
 
+void Diagnostics::revise(const std::function<bool(Diagnostic&)>& keeps) {
+  std::vector<Diagnostic> kept;
+  kept.reserve(list_.size());
+  for (Diagnostic& d : list_)
+    if (keeps(d)) kept.push_back(std::move(d));
+  list_ = std::move(kept);
+  recount();
+}
+
+bool Diagnostics::has_untolerated_errors() const {
+  return std::ranges::any_of(list_, [&](const Diagnostic& d) { return is_error(d); });
+}
+
 void Diagnostics::recount() {
   errors_ = static_cast<size_t>(
       std::count_if(list_.begin(), list_.end(), [](const auto& d) { return d.severity == Severity::Error; }));

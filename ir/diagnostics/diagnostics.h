@@ -53,6 +53,12 @@ enum Flag : uint32_t {
   kExpectable = 1U << 23U,      // a test can name it in `expect_failures`
   kNeedsConstant = 1U << 24U,   // a constant in place of a pending value may resolve it
   kIncomplete = 1U << 25U,      // the value of a tag may resolve it
+
+  // The class of a warning or a note (finding_class.h). Without one of these or kSecrets, it is advice.
+  kFailure = 1U << 26U,    // a run would fail
+  kMistake = 1U << 27U,    // the code runs, but not as its author meant
+  kUnchecked = 1U << 28U,  // it names something that was not checked
+  kNoRemedy = 1U << 29U,   // no edit of the source removes this note, so it is listed only on request
 };
 
 constexpr Flag operator|(Flag a, Flag b) { return static_cast<Flag>(unsigned{a} | unsigned{b}); }
@@ -138,6 +144,8 @@ enum class DiagnosticCause : uint8_t {
   FunctionCall,
 };
 
+enum class Doubt : uint8_t;  // finding_class.h
+
 // Code never parses `message` or `help`: what it needs has a field.
 struct Diagnostic {
   Diagnostic(DiagnosticKind k, SourceRange r) : kind(k), severity(k.row().severity), range(r) {}
@@ -145,17 +153,19 @@ struct Diagnostic {
   DiagnosticKind kind;
   Severity severity;
   DiagnosticCause cause = DiagnosticCause::Unspecified;
-  bool depends_on_values = false;  // a warning that is an error if the values of the root fail at its place
+  Doubt doubt{};
   SourceRange range;
-  std::string message;  // one observed fact, lower case, no final period
-  std::string help;     // what to do; may be empty
-  std::string address;  // the object's address ("terraform_data.x"); may be empty
+  SourceRange argument;  // of a failure within a module: the caller's argument that it depends on
+  std::string message;   // one observed fact, lower case, no final period
+  std::string help;      // what to do; may be empty
+  std::string address;   // the object's address ("terraform_data.x"); may be empty
   std::vector<DiagnosticNote> notes;
   std::vector<TraceStep> trace;
   std::vector<FixEdit> fixes;
   std::string deprecation_origin;  // of a deprecated value: its address ("module.m.old")
   std::string subject;             // the part of the message that code needs on its own, if the row's comment names one
   std::string fix_obstacle;        // why it has no fix, although others of its kind have
+  std::vector<std::string> environments;  // those whose values it was found with; empty: it holds for any values
 };
 
 // Collects the diagnostics of a run. Not thread safe: give each thread its own and append().
@@ -183,6 +193,10 @@ class Diagnostics {
     }
     Builder& cause(DiagnosticCause cause) {
       d_->cause = cause;
+      return *this;
+    }
+    Builder& doubt(Doubt doubt) {
+      d_->doubt = doubt;
       return *this;
     }
     Builder& step(SourceRange range, std::string message) {
@@ -219,8 +233,14 @@ class Diagnostics {
   void append(Diagnostics&& other);
   // Of the diagnostics that `selects` accepts, or of all.
   void set_severity(Severity severity, const std::function<bool(const Diagnostic&)>& selects = nullptr);
+  // Lets `keeps` change each diagnostic, and removes those for which it returns false.
+  void revise(const std::function<bool(Diagnostic&)>& keeps);
+  // The errors that `tolerates` accepts stay in the list, but has_errors() and is_error() pass over them, so that they
+  // stop no later phase. Null: every error counts.
+  void tolerate(std::function<bool(const Diagnostic&)> tolerates) { tolerates_ = std::move(tolerates); }
 
-  bool has_errors() const { return errors_ > 0; }
+  bool is_error(const Diagnostic& d) const { return d.severity == Severity::Error && !(tolerates_ && tolerates_(d)); }
+  bool has_errors() const { return errors_ > 0 && (!tolerates_ || has_untolerated_errors()); }
   size_t error_count() const { return errors_; }
   size_t warning_count() const { return warnings_; }
   const std::vector<Diagnostic>& all() const { return list_; }
@@ -231,8 +251,10 @@ class Diagnostics {
 
  private:
   void recount();
+  bool has_untolerated_errors() const;
 
   std::vector<Diagnostic> list_;
+  std::function<bool(const Diagnostic&)> tolerates_;
   size_t errors_ = 0;
   size_t warnings_ = 0;
 };

@@ -15,7 +15,6 @@
 #include "ir/diagnostics/cue_load.h"
 #include "tools/driver/check/committed_values.h"
 #include "tools/driver/check/finding_builder.h"
-#include "tools/driver/check/finding_classes.h"
 #include "tools/driver/check/linked_states.h"
 #include "tools/driver/check/state_summary.h"
 #include "tools/driver/check/unique_findings.h"

@@ -4,13 +4,12 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "ir/diagnostics/diagnostics.h"
+#include "ir/diagnostics/finding_class.h"
 
 namespace pravo::driver {
-
-struct Compilation;
 
 struct FindingPosition {
   uint32_t line = 1;
@@ -64,10 +63,12 @@ struct FindingIdentity {
 };
 
 struct Finding {
-  explicit Finding(DiagnosticKind k) : kind(k), severity(k.row().severity) {}
+  explicit Finding(DiagnosticKind k) : Finding(Diagnostic(k, {})) {}
+  explicit Finding(const Diagnostic& d) : kind(d.kind), severity(d.severity), category(class_of(d)) {}
 
   DiagnosticKind kind;
   Severity severity;
+  FindingClass category;
   FindingLocation location;
   std::string message;
   std::string help;
@@ -82,8 +83,15 @@ struct Finding {
   bool operator==(const Finding&) const = default;
 };
 
-// Symbolic links are not resolved. For many diagnostics, FindingBuilder is faster.
-FindingLocation locate_finding(const Compilation& compilation, SourceRange range);
-Finding make_finding(const Compilation& compilation, const Diagnostic& diagnostic);
+// The order of reports: by class. Within a class, a secret with a fix comes first, and an unused declaration last.
+inline std::pair<FindingClass, int> report_order(const Finding& finding) {
+  if (finding.category == FindingClass::Secret) return {finding.category, finding.fixes.empty() ? 1 : 0};
+  return {finding.category, finding.category == FindingClass::Advice && finding.kind.has(diag::kUnused) ? 1 : 0};
+}
+
+// Text and the editor list such a note only on request.
+inline bool lacks_remedy(const Finding& finding) {
+  return finding.kind.has(diag::kNoRemedy) && finding.severity == Severity::Note;
+}
 
 }  // namespace pravo::driver

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/check/finding_classes.h"
+#include "ir/diagnostics/load.h"
 #include "tools/driver/check/fixes.h"
 #include "tools/driver/compile/compile.h"
 
@@ -69,8 +69,7 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
   // Finding the secrets of a file parses it again, which these messages do not need.
   Diagnostic masked = is_bulk_warning(diagnostic.kind) ? diagnostic : secrets_.shown(diagnostic);
   const SourceRange range = masked.range;
-  Finding out(masked.kind);
-  out.severity = masked.severity;
+  Finding out(masked);
   out.location = locate(range);
   out.message = std::move(masked.message);
   out.help = std::move(masked.help);
@@ -90,8 +89,10 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
 
 void note_linked_file(Finding& finding, const std::string& link) {
   finding.notes.push_back({{}, "the file is read through the link `" + link + "`"});
-  if (is_unused_declaration(finding.kind)) finding.fixes.clear();
+  if (finding.kind.has(diag::kUnused)) finding.fixes.clear();
 }
+
+bool is_bulk_warning(DiagnosticKind kind) { return kind.has(diag::kUnused) || kind == diag::ModuleNotInstalled.kind; }
 
 void add_missing_excerpts(const std::vector<Finding*>& findings) {
   std::map<std::string_view, std::vector<Finding*>> by_path;

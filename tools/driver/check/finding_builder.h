@@ -12,6 +12,8 @@
 
 namespace pravo::driver {
 
+struct Compilation;
+
 // Gives the path to report for the name of a source file.
 using PathOfSource = std::function<std::string(std::string_view name)>;
 // Concatenates, and normalises nothing.
@@ -42,6 +44,8 @@ class FindingBuilder {
 // The file may be a part of several modules, and the finding may hold for only one of them.
 void note_linked_file(Finding& finding, const std::string& link);
 
+// Unused declarations and uninstalled modules, of which a large repository has thousands.
+bool is_bulk_warning(DiagnosticKind kind);
 // A run copies no first lines for bulk warnings, since few of them are listed. This reads their files again.
 void add_missing_excerpts(const std::vector<Finding*>& findings);
 

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/passes.h"
 #include "passes/leaks/uncertain_errors.h"
 #include "runtime/partial/partial_evaluation.h"
@@ -50,7 +51,7 @@ void make_warnings(Diagnostics& diags, std::span<const Diagnostic> errors) {
   for (Diagnostic d : diags.all()) {
     if (d.severity == Severity::Error && uncertain.contains(d)) {
       d.severity = Severity::Warning;
-      d.depends_on_values = d.kind != diag::SensitiveInDynamicBlock.kind;
+      d.doubt = d.kind != diag::SensitiveInDynamicBlock.kind ? Doubt::Values : Doubt::Harmless;
       d.notes.push_back({{}, why_uncertain(d.kind)});
     }
     relaxed.add(std::move(d));
@@ -107,7 +108,7 @@ std::vector<size_t> leaks_with_inputs(const Compilation& c, const std::string& d
   std::vector<size_t> indexes;
   std::vector<Diagnostic> leaks;
   for (size_t i = 0; i < c.diags.all().size(); ++i)
-    if (const Diagnostic& d = c.diags.all()[i]; d.kind.has(diag::kSensitiveLeak) && d.depends_on_values) {
+    if (const Diagnostic& d = c.diags.all()[i]; d.kind.has(diag::kSensitiveLeak) && d.doubt == Doubt::Values) {
       indexes.push_back(i);
       leaks.push_back(d);
     }

@@ -50,6 +50,7 @@ void merge_stored_secrets(Finding& kept, Finding other) {
 
 void merge_secret_readers(Finding& kept, const Finding& other) {
   kept.severity = std::min(kept.severity, other.severity);
+  kept.category = std::min(kept.category, other.category);
   std::vector<FindingRemark> notes = other.notes;
   if (other.location != kept.location) notes.push_back({other.location, "also read here"});
   for (FindingRemark& note : notes)
@@ -68,7 +69,8 @@ void UniqueFindings::add(Finding finding, const std::string& root) {
     merge_stored_secrets(findings_[at->second], std::move(finding));
   else if (finding.kind == diag::SecretFromOtherState.kind)
     merge_secret_readers(findings_[at->second], finding);
-  else if (finding.severity < findings_[at->second].severity)
+  else if (std::pair(finding.severity, finding.category) <
+           std::pair(findings_[at->second].severity, findings_[at->second].category))
     findings_[at->second] = std::move(finding);
 }
 

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/mistakes.h"
@@ -49,7 +50,7 @@ void ValueFindings::Entry::withhold() {
 ValueFindings::ValueFindings(Compilation& compilation) : c_(compilation) {
   for (size_t i = 0; i < c_.diags.all().size(); ++i) {
     const Diagnostic& d = c_.diags.all()[i];
-    if (d.depends_on_values) relaxed_.push_back(i);
+    if (d.doubt == Doubt::Values) relaxed_.push_back(i);
     if (d.kind == diag::MisspeltAttribute.kind || d.kind == diag::SurplusAttribute.kind)
       misspellings_.insert(d.subject);
     if (d.kind == diag::InstancesUnknown.kind) explained_.emplace(d.range.file.index, d.range);

@@ -13,7 +13,6 @@
 #include "ir/base/environment.h"
 #include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/check/finding_classes.h"
 #include "tools/driver/check/fingerprint.h"
 #include "tools/driver/compile/work_tree.h"
 
@@ -56,8 +55,7 @@ const std::string& RepositoryPaths::of(const driver::Finding& finding) {
 std::vector<size_t> rank_findings(const std::vector<driver::Finding>& findings) {
   std::vector<size_t> out(findings.size());
   std::iota(out.begin(), out.end(), 0);
-  const auto rank = [&](size_t i) { return std::pair(findings[i].severity, driver::importance(findings[i])); };
-  std::stable_sort(out.begin(), out.end(), [&](size_t a, size_t b) { return rank(a) < rank(b); });
+  std::ranges::stable_sort(out, {}, [&](size_t i) { return driver::report_order(findings[i]); });
   return out;
 }
 

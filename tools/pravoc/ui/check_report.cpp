@@ -14,7 +14,6 @@
 #include "ir/diagnostics/passes.h"
 #include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/finding_builder.h"
-#include "tools/driver/check/finding_classes.h"
 #include "tools/pravoc/ui/proof.h"
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"
@@ -39,10 +38,9 @@ FindingsByKind frequent_findings(const std::vector<driver::Finding>& findings) {
   constexpr size_t kMostListed = 10;
   FindingsByKind out;
   for (const driver::Finding& finding : findings)
-    if (driver::importance(finding) >= driver::Importance::Other) out[finding.kind].push_back(&finding);
+    if (finding.category >= FindingClass::Advice) out[finding.kind].push_back(&finding);
   std::erase_if(out, [](const FindingsByKind::value_type& kind) {
-    return kind.second.size() <= kMostListed &&
-           driver::importance(*kind.second.front()) != driver::Importance::SecretWithoutRemedy;
+    return kind.second.size() <= kMostListed && !driver::lacks_remedy(*kind.second.front());
   });
   return out;
 }
@@ -115,14 +113,12 @@ std::string findings_text(const std::vector<driver::Finding>& findings, Listing 
   const FindingsByKind frequent = listing == Listing::Summarised ? frequent_findings(findings) : FindingsByKind();
   std::vector<driver::Finding> listed;
   for (const driver::Finding& finding : findings)
-    if (driver::importance(finding) < driver::Importance::Other || !frequent.contains(finding.kind))
-      listed.push_back(finding);
+    if (finding.category < FindingClass::Advice || !frequent.contains(finding.kind)) listed.push_back(finding);
   if (listing == Listing::Summarised) merge_repeated_errors(listed);
   std::vector<driver::Finding*> order;
   order.reserve(listed.size());
   for (driver::Finding& finding : listed) order.push_back(&finding);
-  std::stable_sort(order.begin(), order.end(),
-                   [](const auto* a, const auto* b) { return driver::importance(*a) < driver::importance(*b); });
+  std::ranges::stable_sort(order, {}, [](const driver::Finding* finding) { return driver::report_order(*finding); });
   const std::string secrets = listing == Listing::Summarised ? take_further_secrets(order, terminal) : "";
   driver::add_missing_excerpts(order);
   std::string out;

@@ -9,7 +9,6 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
 #include "ir/diagnostics/lower.h"
-#include "tools/driver/check/finding_classes.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/file_edit.h"
@@ -280,9 +279,9 @@ void IncrementalCheck::check_slice(const DocumentTexts& documents, CheckedSlice&
       out.usable = false;
       return;
     }
-    const bool trusted = owner.file == nullptr                    ? out.slice.has_root_variables
-                         : is_unused_declaration(diagnostic.kind) ? out.impact.usage.contains(owner.symbol)
-                                                                  : is_trusted(out, owner);
+    const bool trusted = owner.file == nullptr                ? out.slice.has_root_variables
+                         : diagnostic.kind.has(diag::kUnused) ? out.impact.usage.contains(owner.symbol)
+                                                              : is_trusted(out, owner);
     if (trusted) out.findings.push_back(builder.make(diagnostic));
   }
 }
@@ -312,7 +311,7 @@ bool IncrementalCheck::learn_marks(const CheckedSlice& slice) {
 bool IncrementalCheck::learn_missing_users(const CheckedSlice& slice, SliceOptions& options) {
   bool refuted = false;
   for (const Finding& finding : slice.findings) {
-    if (!is_unused_declaration(finding.kind)) continue;
+    if (!finding.kind.has(diag::kUnused)) continue;
     Symbol* symbol = SymbolGraph::symbol_at(*graph_.file(finding.location.path), finding.location.begin.byte);
     if (std::ranges::any_of(symbol->users,
                             [&](const SymbolUser& user) { return slice.slice.extent(*user.symbol) < Extent::Types; }))
@@ -360,7 +359,7 @@ void IncrementalCheck::replace_findings(CheckedSlice& slice, FindingsByFile& fin
       if (file == nullptr) return true;
       if (waits_for_full_check(finding.kind)) return false;
       const Owner owner{file, SymbolGraph::symbol_at(*file, finding.location.begin.byte)};
-      return is_unused_declaration(finding.kind) ? slice.impact.usage.contains(owner.symbol) : is_trusted(slice, owner);
+      return finding.kind.has(diag::kUnused) ? slice.impact.usage.contains(owner.symbol) : is_trusted(slice, owner);
     });
     if (removed > 0) touched.insert(path);
   }

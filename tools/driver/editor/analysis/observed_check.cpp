@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ir/base/isolation.h"
+#include "ir/diagnostics/finding_class.h"
 #include "ir/schema/schema_index.h"
 #include "passes/lint/secret_origins.h"
 #include "runtime/preflight/constant_duplicates.h"
@@ -17,7 +18,7 @@ namespace {
 void note_errors(const Compilation& compilation, ObservedCheck& out) {
   const auto is_whole_root = [](const Diagnostic& diagnostic) {
     return (diagnostic.kind.has(diag::kWholeRoot) && !waits_for_full_check(diagnostic.kind)) ||
-           diagnostic.depends_on_values;
+           diagnostic.doubt == Doubt::Values;
   };
   for (const Diagnostic& error : compilation.early_errors) out.early_errors.push_back(error.range);
   // An early error counts even if it was dropped as the consequence of another.
