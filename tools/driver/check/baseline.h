@@ -13,6 +13,8 @@
 
 namespace pravo::driver {
 
+struct Compilation;
+
 // All findings that it is given need their identity (fingerprint.h).
 class Baseline {
  public:

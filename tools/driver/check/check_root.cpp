@@ -1,23 +1,23 @@
 #include "tools/driver/check/check_root.h"
 
-#include "ir/diagnostics/load.h"
 #include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/committed_values.h"
 #include "tools/driver/check/conventions.h"
 #include "tools/driver/check/copied_files.h"
-#include "tools/driver/check/library.h"
 #include "tools/driver/check/merge_variants.h"
 #include "tools/driver/check/partial_checkout.h"
-#include "tools/driver/check/relax_uncertain.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/check/suppress.h"
+#include "tools/driver/check/terragrunt_files.h"
 #include "tools/driver/check/test_names.h"
+#include "tools/driver/check/uncertain_errors.h"
 #include "tools/driver/check/uninstalled_modules.h"
 #include "tools/driver/check/value_check.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/preflight.h"
 #include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/compile/verdict.h"
 #include "tools/driver/repository/libraries.h"
 
 namespace pravo::driver {
@@ -31,7 +31,7 @@ CompileOptions root_compile_options(const RootOptions& options, CheckedRoot& roo
   out.keep_syntax = options.keep_syntax;
   out.sources = CompileOptions::Sources::Optional;
   out.read_files = true;
-  out.files_may_come = true;
+  out.checking = true;
   out.prove = options.prove;
   out.judge_values = true;
   out.schemas = &root.schemas;
@@ -42,20 +42,12 @@ bool is_readable_terraform(const Compilation& compilation) {
   return compilation.configuration->readable() && compilation.is_terraform();
 }
 
-// A team that runs another release can still use the findings.
-void relax_version_pins(Diagnostics& diags) {
-  diags.set_severity(Severity::Warning, [](const Diagnostic& d) { return d.kind == diag::UnsupportedVersion.kind; });
-}
-
 void compile_root(CheckedRoot& root, const RootOptions& options, bool run_passes) {
   Compilation& compilation = *root.compilation;
   CompileOptions compile_options = root_compile_options(options, root);
   compile_options.read_variables = !has_only_environments(compilation, options);
   compile_options.run_passes = run_passes;
-  compile_loaded(compilation, compile_options, [&] {
-    root.terragrunt.excuse_errors(compilation);
-    relax_dormant_errors(compilation);
-  });
+  analyse_loaded(compilation, compile_options, [&] { find_dormant_errors(compilation); });
   // Each environment reports the faults of the values that it does not override.
   if (Diagnostics ignored; !compile_options.read_variables && compilation.program)
     compilation.inputs = compilation.configuration->read_inputs(options.variables, nullptr, ignored);
@@ -66,10 +58,11 @@ void check_specification(CheckedRoot& root, const RootOptions& options) {
   // The inputs of a specification are in the environment of a run, which a check need not have.
   compile_options.read_variables = false;
   for (Compilation* variant : root.compilations()) {
-    compile_loaded(*variant, compile_options);
-    relax_uncertain_errors(*variant, options.directory);
+    analyse_loaded(*variant, compile_options);
+    find_uncertain_errors(*variant, options.directory);
     if (const auto rules = check_preflight(*variant, options.directory))
       check_with_values(root, *variant, options, *rules);
+    apply_verdicts(*variant);
   }
   merge_variants(root, options.prove);
   root.suppressed = apply_suppressions(*root.compilation, options.directory);
@@ -108,14 +101,14 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   // By the module's own files: a backend or a provider that Terragrunt generates must not turn warnings into errors.
   root->library =
       options.as_module || (options.variables.empty() && repository::looks_like_library(*root->compilation));
-  root->terragrunt.add_to(root->compilation, load, options.fixes == FixDetail::Explained);
+  add_terragrunt_files(root->compilation, load, options.fixes == FixDetail::Explained);
   Compilation& compilation = *root->compilation;
   if (!is_readable_terraform(compilation)) return root;
-  // Now, since the passes give no advice after an error.
-  relax_version_pins(compilation.diags);
-  relax_missing_submodules(compilation);
-  if (root->library) relax_root_errors(compilation, options.as_module);
-  merge_uninstalled_modules(compilation);
+  Circumstances& circumstances = compilation.circumstances;
+  if (root->library)
+    circumstances.library = options.as_module ? Circumstances::Library::Declared : Circumstances::Library::Guessed;
+  find_absent_modules(compilation);
+  circumstances.uninstalled_modules = merge_uninstalled_modules(compilation);
   return root;
 }
 
@@ -129,26 +122,25 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
     check_test_names(compilation, &root.schemas);
   }
   compile_root(root, options, /*run_passes=*/true);
-  if (root.library) relax_root_errors(compilation, options.as_module);
-  relax_uncertain_errors(compilation, options.directory);
-  relax_encrypted_files(compilation.diags);
+  find_uncertain_errors(compilation, options.directory);
   if (const auto rules = check_preflight(compilation, options.directory); rules && options.whole_root)
     check_with_values(root, compilation, options, *rules);
   // An editor checks slices, which have no place for a finding in a file that is not loaded.
   if (!options.keep_syntax && is_readable_terraform(compilation))
     report_committed_values(compilation, options.directory);
-  root.terragrunt.settle_findings(compilation);
-  if (is_readable_terraform(compilation)) excuse_copied_declarations(compilation);
+  if (is_readable_terraform(compilation))
+    compilation.circumstances.copied_by_units = files_copied_by_units(compilation);
+  apply_verdicts(compilation);
   if (!compilation.early_errors.empty() && compilation.diags.has_errors()) root.unchecked.emplace(kPartsWithErrors);
   root.suppressed = apply_suppressions(compilation, options.directory);
   attach_fixes(compilation, options.fixes, {options.rotate, root.library});
-  root.terragrunt.drop_fixes(compilation);
 }
 
 void lower_loaded_root(CheckedRoot& root, const RootOptions& options) {
   Compilation& c = *root.compilation;
   if (!is_readable_terraform(c)) return;
   compile_root(root, options, /*run_passes=*/false);
+  apply_verdicts(c);
   c.facts.emplace(passes::CheckFacts{
       passes::propagate_marks(*c.program, with_builtin_schemas(root.schemas, c, options.directory).get())});
 }

@@ -9,7 +9,6 @@
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/fixes.h"
 #include "tools/driver/check/tag_variants.h"
-#include "tools/driver/check/terragrunt_files.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/compile/root_description.h"
 
@@ -45,10 +44,9 @@ struct CheckedRoot {
   std::unique_ptr<Compilation> compilation;  // its diagnostics are the result
   bool library = false;                      // checked as a module, not as a root
   std::vector<std::string> suppressed;       // see apply_suppressions()
-  TerragruntFiles terragrunt;
-  TagVariants variants;                  // of a specification
-  std::set<std::string> unchecked;       // what its programs lack, so that nothing is proved
-  std::vector<RootEnvironment> guesses;  // the guessed environments that it was evaluated with
+  TagVariants variants;                      // of a specification
+  std::set<std::string> unchecked;           // what its programs lack, so that nothing is proved
+  std::vector<RootEnvironment> guesses;      // the guessed environments that it was evaluated with
 
   // The root's compilations, one for each combination of tags.
   std::vector<Compilation*> compilations() const;

@@ -75,11 +75,11 @@ class CheckRun {
     // Callers come first, so that a directory that is called is not compiled as a root, too.
     for (std::vector<size_t> wave = next_wave(); !wave.empty(); wave = next_wave()) {
       for_each_concurrently(wave.size(), [&](size_t i) { check(candidates_[wave[i]], wave.size() == 1); });
-      for (const size_t i : wave) settle(i, RootCandidate::State::Checked);
+      for (const size_t i : wave) finish(i, RootCandidate::State::Checked);
       for (const size_t i : wave) {
         for (const size_t used : candidates_[i].used) {
           ++candidates_[used].users;
-          if (candidates_[used].state == RootCandidate::State::Waiting) settle(used, RootCandidate::State::Skipped);
+          if (candidates_[used].state == RootCandidate::State::Waiting) finish(used, RootCandidate::State::Skipped);
         }
       }
     }
@@ -125,7 +125,7 @@ class CheckRun {
     return ready;
   }
 
-  void settle(size_t index, RootCandidate::State state) {
+  void finish(size_t index, RootCandidate::State state) {
     candidates_[index].state = state;
     for (const size_t callee : candidates_[index].likely_callees) --candidates_[callee].waiting_callers;
   }

@@ -88,10 +88,7 @@ std::unique_ptr<CheckedRoot> check_terragrunt_file(const std::string& file, cons
   if (compilation.diags.empty()) return nullptr;
   root->suppressed = apply_suppressions(compilation, root->directory);
   // The checks of the roots report invalid settings.
-  Diagnostics own;
-  for (const Diagnostic& diagnostic : compilation.diags.all())
-    if (diagnostic.kind == diag::HardCodedSecret.kind) own.add(diagnostic);
-  compilation.diags = std::move(own);
+  compilation.diags.revise([](const Diagnostic& d) { return d.kind == diag::HardCodedSecret.kind; });
   return root;
 }
 

@@ -2,7 +2,6 @@
 
 #include <set>
 #include <string>
-#include <utility>
 
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/compile/work_tree.h"
@@ -10,22 +9,18 @@
 
 namespace pravo::driver {
 
-void excuse_copied_declarations(Compilation& compilation) {
+std::set<FileId> files_copied_by_units(const Compilation& compilation) {
   std::set<FileId> files;
   for (const Diagnostic& d : compilation.diags.all())
     if (d.kind.has(diag::kUnused)) files.insert(d.range.file);
-  if (files.empty()) return;
+  if (files.empty()) return {};
   const std::string& directory = compilation.terraform().root().canonical;
   const std::string top = work_tree_top(directory);
-  if (top.empty()) return;
+  if (top.empty()) return {};
   std::erase_if(files, [&](FileId file) {
     return !repository::is_read_by_unit(load::join_path(directory, compilation.sources.name(file)), top);
   });
-  if (files.empty()) return;
-  Diagnostics kept;
-  for (const Diagnostic& d : compilation.diags.all())
-    if (!d.kind.has(diag::kUnused) || !files.contains(d.range.file)) kept.add(d);
-  compilation.diags = std::move(kept);
+  return files;
 }
 
 }  // namespace pravo::driver

@@ -5,8 +5,8 @@
 
 namespace pravo::driver {
 
-// Drops the unused declarations of such files, since the uses are in those other modules. For a readable Terraform
+// Only those with unused declarations, whose uses may be in those other modules. For a readable Terraform
 // configuration.
-void excuse_copied_declarations(Compilation& compilation);
+std::set<FileId> files_copied_by_units(const Compilation& compilation);
 
 }  // namespace pravo::driver

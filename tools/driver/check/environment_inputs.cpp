@@ -9,8 +9,8 @@
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/load.h"
 #include "ir/value/convert.h"
-#include "tools/driver/check/partial_checkout.h"
 #include "tools/driver/check/unfinished_code.h"
+#include "tools/driver/compile/verdict.h"
 #include "tools/driver/repository/discovery.h"
 #include "tools/driver/repository/unit_inputs.h"
 
@@ -30,7 +30,8 @@ Result<Value> converted_unit_input(const Value& value, const load::Variable& var
 }
 
 // Adds the inputs of a Terragrunt unit, and an unknown value for each variable that something else may set.
-void add_further_inputs(Compilation& c, const RootEnvironment& environment, frontend::Inputs& inputs) {
+void add_further_inputs(const Compilation& c, const RootEnvironment& environment, frontend::Inputs& inputs,
+                        Diagnostics& diags) {
   repository::UnitInputs further;
   if (!environment.unit.empty()) further = repository::read_unit_inputs(environment.unit);
   for (const std::string& name : environment.open_variables) further.values.emplace(name, Value::unknown());
@@ -40,15 +41,16 @@ void add_further_inputs(Compilation& c, const RootEnvironment& environment, fron
     const Result<Value> value =
         converted_unit_input(given == further.values.end() ? Value::unknown() : given->second, variable);
     if (!value.ok())
-      c.diags.emit(variable.header, diag::PlanWouldFail, "the value does not have the type of this variable",
-                   "with " + describe_environment(environment));
+      diags.emit(variable.header, diag::PlanWouldFail, "the value does not have the type of this variable",
+                 "with " + describe_environment(environment));
     inputs[variable.name.id].origin = frontend::VariableOrigin::VarFile;
     inputs[variable.name.id].value = (value.ok() ? *value : Value::unknown(variable.type.type.without_optional()))
                                          .with_marks(variable.sensitive ? MarkSet::Sensitive : MarkSet::None);
   }
 }
 
-void report_input_fault(Compilation& c, const RootOptions& options, const RootEnvironment& environment, Diagnostic d) {
+Diagnostic input_fault(const Compilation& c, const RootOptions& options, const RootEnvironment& environment,
+                       Diagnostic d) {
   if (d.kind == diag::UndeclaredVarOption.kind &&
       std::ranges::count(environment.variables, d.subject, variable_name) > 0) {
     d.range = environment.header;
@@ -56,7 +58,7 @@ void report_input_fault(Compilation& c, const RootOptions& options, const RootEn
                             load::join_path(".", options.directory));
     if (d.help.empty()) d.help = "declare the variable, or give this root a block without it";
   }
-  if (environment.is_guessed && d.severity == Severity::Error) {
+  if (environment.is_guessed && d.severity == Severity::Error && !is_encrypted_file(d)) {
     d.kind = diag::PlanWouldFail.kind;
     d.severity = Severity::Warning;
     d.message += fmt::format(" (with {})", describe_environment(environment));
@@ -66,7 +68,7 @@ void report_input_fault(Compilation& c, const RootOptions& options, const RootEn
     d.severity = Severity::Note;
     d.help = "remove it, unless another root that reads this file declares it";
   }
-  c.diags.add(std::move(d));
+  return d;
 }
 
 }  // namespace
@@ -84,7 +86,7 @@ std::string describe_environment(const RootEnvironment& environment) {
 
 std::optional<EnvironmentInputs> read_environment_inputs(Compilation& c, const RootOptions& options,
                                                          const RootEnvironment& environment,
-                                                         std::span<const SourceRange> ranges) {
+                                                         std::span<const SourceRange> ranges, Diagnostics& diags) {
   Diagnostics found;
   std::vector<frontend::VarArgument> arguments;
   for (size_t i = 0; i < environment.var_files.size(); ++i) {
@@ -102,10 +104,9 @@ std::optional<EnvironmentInputs> read_environment_inputs(Compilation& c, const R
   frontend::Inputs inputs = c.configuration->read_inputs(arguments, nullptr, found);
   const bool has_errors = found.has_errors();
   const bool usable = !has_errors || forget_unfinished_inputs(c, found, inputs);
-  relax_encrypted_files(found);
-  for (const Diagnostic& d : found.all()) report_input_fault(c, options, environment, d);
+  for (const Diagnostic& d : found.all()) diags.add(input_fault(c, options, environment, d));
   if (!usable) return std::nullopt;
-  add_further_inputs(c, environment, inputs);
+  add_further_inputs(c, environment, inputs, diags);
   return EnvironmentInputs{std::move(inputs), has_errors};
 }
 

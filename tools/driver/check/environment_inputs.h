@@ -22,6 +22,6 @@ struct EnvironmentInputs {
 // its `var_files`, or is empty.
 std::optional<EnvironmentInputs> read_environment_inputs(Compilation& compilation, const RootOptions& options,
                                                          const RootEnvironment& environment,
-                                                         std::span<const SourceRange> ranges);
+                                                         std::span<const SourceRange> ranges, Diagnostics& diags);
 
 }  // namespace pravo::driver

@@ -9,6 +9,8 @@
 
 namespace pravo::driver {
 
+struct Compilation;
+
 // Sets the identity of each finding. findings[i] is made of `compilation.diags.all()[i]`.
 void identify_findings(const Compilation& compilation, std::vector<Finding>& findings);
 

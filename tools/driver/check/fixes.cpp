@@ -58,6 +58,14 @@ bool drops_comment(std::string_view text, std::string_view replacement) {
   return false;
 }
 
+// Empty if nothing that Terragrunt adds stands in the way of the fix.
+std::string_view obstacle_of_terragrunt(const Circumstances& facts, const Diagnostic& d) {
+  if (std::ranges::any_of(d.fixes, [&](const FixEdit& fix) { return facts.generated_source(fix.range) != nullptr; }))
+    return "it would edit a file that Terragrunt generates";
+  return facts.has_unknown_generated && d.kind == diag::UnusedLocal.kind ? "a file that Terragrunt adds may use it"
+                                                                         : "";
+}
+
 }  // namespace
 
 FixSafety fix_safety(DiagnosticKind kind) {
@@ -92,14 +100,13 @@ bool fix_deletes_comment(const SourceManager& sources, const Diagnostic& diagnos
 }
 
 void attach_fixes(Compilation& compilation, FixDetail detail, MigrationOptions options) {
-  if (detail == FixDetail::None || !compilation.configuration->readable() || !compilation.is_terraform()) return;
+  if (!compilation.configuration->readable() || !compilation.is_terraform()) return;
   edit::ParsedFiles files(compilation.sources, compilation.prefix);
   edit::UnusedLocals locals(files);
   options.explains = detail == FixDetail::Explained;
-  const MigrationsByFinding migrations = reported_migrations(compilation, files, options);
-  if (detail == FixDetail::Migrations && migrations.empty()) return;
-  Diagnostics fixed;
-  for (Diagnostic diagnostic : compilation.diags.all()) {
+  const MigrationsByFinding migrations =
+      detail == FixDetail::None ? MigrationsByFinding() : reported_migrations(compilation, files, options);
+  const auto attach = [&](Diagnostic& diagnostic) {
     std::string obstacle;
     if (diagnostic.kind == diag::UnusedLocal.kind && detail != FixDetail::Migrations) {
       if (auto fix = locals.removal(diagnostic.range, obstacle)) diagnostic.fixes = {std::move(*fix)};
@@ -115,9 +122,16 @@ void attach_fixes(Compilation& compilation, FixDetail detail, MigrationOptions o
     }
     if (detail == FixDetail::Explained) diagnostic.fix_obstacle = std::move(obstacle);
     for (FixEdit& fix : diagnostic.fixes) adopt_line_ending(compilation.sources, fix);
-    fixed.add(std::move(diagnostic));
-  }
-  compilation.diags = std::move(fixed);
+  };
+  compilation.diags.revise([&](Diagnostic& diagnostic) {
+    if (detail > FixDetail::Migrations || !migrations.empty()) attach(diagnostic);
+    if (const std::string_view obstacle = obstacle_of_terragrunt(compilation.circumstances, diagnostic);
+        !obstacle.empty()) {
+      diagnostic.fixes.clear();
+      diagnostic.fix_obstacle = obstacle;
+    }
+    return true;
+  });
 }
 
 }  // namespace pravo::driver

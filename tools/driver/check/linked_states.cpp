@@ -265,9 +265,8 @@ std::unique_ptr<CheckedRoot> LinkedStates::check_reader(size_t reader, const Env
   root->suppressed = apply_suppressions(compilation, summary.real);
   std::erase_if(root->suppressed,
                 [](const std::string& key) { return !is_about_other_state(key.substr(0, key.find('\n'))); });
-  for (const Diagnostic& diagnostic : compilation.diags.all())
-    if (is_about_other_state(diagnostic_id(diagnostic.kind))) own.add(diagnostic);
-  compilation.diags = std::move(own);
+  compilation.diags.revise([](const Diagnostic& d) { return is_about_other_state(diagnostic_id(d.kind)); });
+  compilation.diags.append(std::move(own));
   return root;
 }
 

@@ -10,6 +10,7 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/module_source.h"
+#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/pattern.h"
@@ -59,7 +60,7 @@ bool is_about_absent_module(const Diagnostic& d, const load::ModuleCall& call) {
 
 }  // namespace
 
-void relax_missing_submodules(Compilation& compilation) {
+void find_absent_modules(Compilation& compilation) {
   auto& modules = compilation.terraform().modules;
   for (load::Module& module : modules) {
     for (load::ModuleCall& call : module.calls) {
@@ -73,23 +74,19 @@ void relax_missing_submodules(Compilation& compilation) {
       if (package.empty() && submodule.empty()) continue;
       call.status = load::ModuleStatus::NotInstalled;
       call.target = UINT32_MAX;
-      Diagnostics kept;
-      kept.emit(call.source_range, diag::ModuleDirectoryMissing, load::join_path(module.directory, source.path),
+      for (const Diagnostic& d : compilation.diags.all())
+        if (is_about_absent_module(d, call)) compilation.circumstances.refuted.insert(diagnostic_key(d));
+      Diagnostics absent;
+      absent
+          .emit(call.source_range, diag::ModuleDirectoryMissing, load::join_path(module.directory, source.path),
                 package.empty() ? fmt::format("the Git submodule `{}` is not checked out", submodule)
                                 : fmt::format("module `{}` is not installed", package))
           .help(fmt::format("run `{}`; until then the module is not checked and its outputs are unknown",
                             package.empty() ? "git submodule update --init" : "pravoc init"));
-      kept.set_severity(Severity::Warning);
-      for (const Diagnostic& d : compilation.diags.all())
-        if (!is_about_absent_module(d, call)) kept.add(d);
-      compilation.diags = std::move(kept);
+      absent.set_severity(Severity::Warning);
+      compilation.diags.add(absent.all().front()).doubt(Doubt::Checkout);
     }
   }
-}
-
-void relax_encrypted_files(Diagnostics& diags) {
-  diags.set_severity(Severity::Warning,
-                     [](const Diagnostic& d) { return d.kind == diag::FileNotText.kind && d.subject == "git-crypt"; });
 }
 
 }  // namespace pravo::driver

@@ -7,10 +7,10 @@
 
 #include "ir/base/secret_names.h"
 #include "ir/diagnostics/cue_eval.h"
-#include "ir/diagnostics/load.h"
 #include "ir/schema/schema_index.h"
 #include "passes/marks/mark_propagate.h"
 #include "passes/trace/mark_explain.h"
+#include "tools/driver/check/unfinished_code.h"
 #include "tools/driver/compile/assumed_schemas.h"
 
 namespace pravo::driver {
@@ -33,11 +33,6 @@ bool is_sensitive_setting(const passes::SecretSource& source) {
     name.remove_prefix(name.rfind('.') + 1);
   }
   return names_setting(name) && !name.ends_with("url") && !name.ends_with("uri");
-}
-
-bool may_hide_outputs(const Diagnostic& diagnostic) {
-  return diagnostic.severity == Severity::Error && diagnostic.kind != diag::UnsupportedVersion.kind &&
-         diagnostic.kind != diag::ProviderNotConfigured.kind;
 }
 
 class ExportedSecrets {
@@ -85,7 +80,7 @@ class ExportedSecrets {
 // Returns whether these are all the outputs of the compilation.
 bool add_declared_outputs(CheckedRoot& root, Compilation& compilation, const RootOptions& options, StateOutputs& out) {
   if (!compilation.configuration->readable() || !compilation.configuration->has_files()) return false;
-  bool complete = std::ranges::none_of(compilation.diags.all(), may_hide_outputs);
+  bool complete = std::ranges::none_of(compilation.diags.all(), loses_code);
   CompileOptions lowering;
   static_cast<frontend::LoadOptions&>(lowering) = static_cast<const frontend::LoadOptions&>(options);
   lowering.sources = CompileOptions::Sources::Optional;

@@ -36,28 +36,18 @@ class Suppressor {
   std::vector<std::string> run() {
     settings_.load(root_);
     // The warnings about the settings can be suppressed too.
-    needs_sort_ = !added_.empty();
+    const size_t before = compilation_.diags.all().size();
     compilation_.diags.append(std::exchange(added_, {}));
     read_comments();
-    std::vector<std::optional<Severity>> severities;
-    bool changed = false;
-    for (const Diagnostic& diagnostic : compilation_.diags.all()) {
-      severities.push_back(decide(diagnostic));
-      changed |= severities.back() != diagnostic.severity;
-    }
-    if (!changed && added_.empty() && !needs_sort_) return {};
-
     std::vector<std::string> suppressed;
-    for (size_t i = 0; i < severities.size(); ++i) {
-      Diagnostic diagnostic = compilation_.diags.all()[i];
-      diagnostic.severity = severities[i].value_or(diagnostic.severity);
-      if (severities[i])
-        added_.add(std::move(diagnostic));
-      else
-        suppressed.push_back(key_of(diagnostic));
-    }
-    compilation_.diags = std::move(added_);
-    compilation_.diags.sort(compilation_.sources);
+    compilation_.diags.revise([&](Diagnostic& diagnostic) {
+      const std::optional<Severity> severity = decide(diagnostic);
+      if (!severity) suppressed.push_back(key_of(diagnostic));
+      diagnostic.severity = severity.value_or(diagnostic.severity);
+      return severity.has_value();
+    });
+    compilation_.diags.append(std::move(added_));
+    if (compilation_.diags.all().size() + suppressed.size() > before) compilation_.diags.sort(compilation_.sources);
     return suppressed;
   }
 
@@ -78,9 +68,7 @@ class Suppressor {
       Diagnostics invalid;
       std::vector<IgnoredRange> ranges = read_ignore_comments(compilation_.sources, FileId(i), invalid);
       if (!ranges.empty()) ignored_.emplace(FileId(i), std::move(ranges));
-      if (invalid.empty() || is_installed(FileId(i))) continue;
-      compilation_.diags.append(std::move(invalid));
-      needs_sort_ = true;
+      if (!invalid.empty() && !is_installed(FileId(i))) compilation_.diags.append(std::move(invalid));
     }
   }
 
@@ -139,7 +127,6 @@ class Suppressor {
   LintSettings settings_;
   std::map<FileId, std::vector<IgnoredRange>> ignored_;
   std::map<FileId, Place> places_;
-  bool needs_sort_ = false;
 };
 
 }  // namespace

@@ -1,18 +1,13 @@
 #include "tools/driver/check/terragrunt_files.h"
 
 #include <algorithm>
-#include <filesystem>
-#include <map>
+#include <set>
 #include <utility>
 
-#include <llvm/ADT/StringExtras.h>
-
+#include "frontend/terraform/load/added_files.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
-#include "ir/diagnostics/load.h"
-#include "ir/diagnostics/lower.h"
-#include "ir/diagnostics/passes.h"
 #include "tools/driver/check/self_contained.h"
 #include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/module_units.h"
@@ -20,6 +15,25 @@
 #include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::driver {
+
+namespace {
+
+class TerragruntFiles {
+ public:
+  void add_to(std::unique_ptr<Compilation>& compilation, const std::function<std::unique_ptr<Compilation>()>& load,
+              bool for_fixes);
+  void record_in(Circumstances& circumstances);
+
+ private:
+  void add_unit(const std::string& directory);
+  void add_file(const repository::GeneratedFile& file);
+
+  load::AddedFiles added_;
+  std::vector<GeneratedSource> origins_;  // of each added file
+  std::set<std::string> seen_texts_;
+  std::vector<std::string> units_;
+  bool incomplete_ = false;  // Terragrunt may add declarations that these files do not show
+};
 
 void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
                              const std::function<std::unique_ptr<Compilation>()>& load, bool for_fixes) {
@@ -83,94 +97,25 @@ void TerragruntFiles::add_file(const repository::GeneratedFile& file) {
     return;
   }
   added_.files.push_back({name, std::move(text)});
-  origins_.push_back({file.origin, file.begin, file.end});
+  origins_.push_back({{}, file.origin, file.begin, file.end});
 }
 
-const TerragruntFiles::Origin* TerragruntFiles::origin_of(SourceRange range) const {
-  for (size_t i = 0; range.valid() && i < origins_.size(); ++i)
-    if (added_.files[i].id == range.file) return &origins_[i];
-  return nullptr;
-}
-
-bool TerragruntFiles::mentions(const std::string& address) const {
-  for (const load::AddedFiles::File& file : added_.files) {
-    const std::string& text = file.text;
-    for (size_t at = text.find(address); at != std::string::npos; at = text.find(address, at + 1))
-      if (const char next = text[at + address.size()]; !llvm::isAlnum(next) && next != '_' && next != '-') return true;
+void TerragruntFiles::record_in(Circumstances& circumstances) {
+  for (size_t i = 0; i < origins_.size(); ++i) {
+    origins_[i].file = added_.files[i].id;
+    circumstances.generated_text += added_.files[i].text + '\n';
   }
-  return false;
+  circumstances.generated = std::move(origins_);
+  circumstances.has_unknown_generated = incomplete_;
 }
 
-void TerragruntFiles::excuse_errors(Compilation& compilation) const {
-  if (added_.files.empty() && !incomplete_) return;
-  const std::vector<FileId>& own_files = compilation.terraform().root().files;
-  Diagnostics kept;
-  for (Diagnostic d : compilation.diags.all()) {
-    const bool is_error = d.severity == Severity::Error;
-    if (is_error && origin_of(d.range) != nullptr) continue;
-    if (incomplete_ && std::ranges::count(own_files, d.range.file) > 0) {
-      if (is_error && d.kind.has(diag::kUndeclared)) {
-        auto report = kept.emit(d.range, diag::PossiblyGenerated, d.message);
-        // It may name what was meant.
-        if (!d.help.empty()) report.note({}, "if it does not: " + d.help);
-        continue;
-      }
-      // Provider blocks are what Terragrunt usually generates, so even a warning would mostly be false.
-      if (d.kind == diag::ProviderNotConfigured.kind) continue;
-    }
-    kept.add(std::move(d));
-  }
-  compilation.diags = std::move(kept);
-}
+}  // namespace
 
-void TerragruntFiles::settle_findings(Compilation& compilation) const {
-  if (added_.files.empty()) return;
-  std::map<std::string, FileId> files;
-  const auto relocate = [&](SourceRange& range) {
-    const Origin* origin = origin_of(range);
-    if (origin == nullptr) return;
-    range = {};
-    if (origin->path.empty()) return;
-    const auto [file, is_new] = files.try_emplace(origin->path);
-    if (is_new)
-      file->second = compilation.sources.add(std::filesystem::path(origin->path).lexically_relative(added_.directory),
-                                             load::read_file(origin->path).text);
-    // The file may have changed.
-    if (origin->end <= compilation.sources.text(file->second).size())
-      range = {file->second, origin->begin, origin->end};
-  };
-  Diagnostics kept;
-  for (Diagnostic d : compilation.diags.all()) {
-    if (d.kind.has(diag::kUnused) && !d.subject.empty() && mentions(d.subject)) continue;
-    if (origin_of(d.range) != nullptr) {
-      // The rest is about code that all units share, such as a variable that this one does not use.
-      if (d.severity == Severity::Error || !d.kind.has(diag::kSecrets)) continue;
-      relocate(d.range);
-      if (!d.range.valid()) continue;
-      d.notes.push_back({{}, "it is in the file that this block generates"});
-    }
-    for (DiagnosticNote& note : d.notes) relocate(note.range);
-    for (TraceStep& step : d.trace) relocate(step.range);
-    kept.add(std::move(d));
-  }
-  compilation.diags = std::move(kept);
-  compilation.diags.sort(compilation.sources);
-}
-
-void TerragruntFiles::drop_fixes(Compilation& compilation) const {
-  if (added_.files.empty() && !incomplete_) return;
-  Diagnostics kept;
-  for (Diagnostic d : compilation.diags.all()) {
-    const bool edits_generated =
-        std::ranges::any_of(d.fixes, [&](const FixEdit& fix) { return origin_of(fix.range) != nullptr; });
-    if (edits_generated || (incomplete_ && d.kind == diag::UnusedLocal.kind)) {
-      d.fixes.clear();
-      d.fix_obstacle =
-          edits_generated ? "it would edit a file that Terragrunt generates" : "a file that Terragrunt adds may use it";
-    }
-    kept.add(std::move(d));
-  }
-  compilation.diags = std::move(kept);
+void add_terragrunt_files(std::unique_ptr<Compilation>& compilation,
+                          const std::function<std::unique_ptr<Compilation>()>& load, bool for_fixes) {
+  TerragruntFiles files;
+  files.add_to(compilation, load, for_fixes);
+  files.record_in(compilation->circumstances);
 }
 
 }  // namespace pravo::driver

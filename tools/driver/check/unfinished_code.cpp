@@ -5,6 +5,7 @@
 #include <set>
 
 #include "frontend/terraform/index/document.h"
+#include "ir/diagnostics/load.h"
 #include "ir/diagnostics/syntax.h"
 
 namespace pravo::driver {
@@ -34,6 +35,12 @@ void add_unfinished_item(const tfindex::Document& document, uint32_t offset, std
 }
 
 }  // namespace
+
+bool loses_code(const Diagnostic& d) {
+  return d.severity == Severity::Error &&
+         !d.kind.has(diag::kNotInInterface | diag::kRootOnly | diag::kWarningInCheck) &&
+         d.kind != diag::MissingModuleArgument.kind && d.kind != diag::ModuleDirectoryMissing.kind;
+}
 
 std::optional<std::vector<SourceRange>> find_unfinished_code(const SourceManager& sources,
                                                              const std::vector<Diagnostic>& errors) {

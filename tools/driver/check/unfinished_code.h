@@ -8,6 +8,9 @@
 
 namespace pravo::driver {
 
+// Of a diagnostic of loading. The loader drops what it cannot read, which may be a value, an output or a `sensitive`.
+bool loses_code(const Diagnostic& d);
+
 // The argument around each error; for a variable or an output its whole block, which may have lost a `sensitive`.
 // Nothing if an error has no such bound, as in a JSON file or an override file.
 std::optional<std::vector<SourceRange>> find_unfinished_code(const SourceManager& sources,

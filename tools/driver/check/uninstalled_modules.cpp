@@ -1,7 +1,6 @@
 #include "tools/driver/check/uninstalled_modules.h"
 
 #include <algorithm>
-#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
@@ -28,17 +27,12 @@ SourceRange call_leading_to(const load::Configuration& configuration, FileId fil
 
 }  // namespace
 
-void merge_uninstalled_modules(Compilation& compilation) {
-  if (std::ranges::count(compilation.diags.all(), diag::ModuleNotInstalled.kind, &Diagnostic::kind) == 0) return;
+std::optional<Diagnostic> merge_uninstalled_modules(const Compilation& compilation) {
   // In the order of loading, which starts with the root.
   std::vector<const Diagnostic*> calls;
-  Diagnostics others;
-  for (const Diagnostic& diagnostic : compilation.diags.all()) {
-    if (diagnostic.kind == diag::ModuleNotInstalled.kind)
-      calls.push_back(&diagnostic);
-    else
-      others.add(diagnostic);
-  }
+  for (const Diagnostic& diagnostic : compilation.diags.all())
+    if (diagnostic.kind == diag::ModuleNotInstalled.kind) calls.push_back(&diagnostic);
+  if (calls.empty()) return std::nullopt;
   Diagnostic merged = *calls.front();
   if (const SourceRange call = call_leading_to(compilation.terraform(), merged.range.file); call.valid()) {
     merged.notes.push_back({merged.range, "it is called here"});
@@ -51,8 +45,7 @@ void merge_uninstalled_modules(Compilation& compilation) {
   constexpr size_t kMostNamed = 5;
   for (size_t i = 1; i < std::min(calls.size(), kMostNamed); ++i)
     merged.notes.push_back({calls[i]->range, calls[i]->subject});
-  others.add(std::move(merged));
-  compilation.diags = std::move(others);
+  return merged;
 }
 
 }  // namespace pravo::driver

@@ -6,6 +6,6 @@
 namespace pravo::driver {
 
 // Of a readable Terraform configuration. The finding is in the root module itself, and has a note for each other call.
-void merge_uninstalled_modules(Compilation& compilation);
+std::optional<Diagnostic> merge_uninstalled_modules(const Compilation& compilation);
 
 }  // namespace pravo::driver

@@ -12,7 +12,7 @@
 #include "runtime/plugins.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "runtime/validate.h"
-#include "tools/driver/check/relax_uncertain.h"
+#include "tools/driver/check/uncertain_errors.h"
 #include "tools/driver/check/value_findings.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/source_files.h"
@@ -80,8 +80,8 @@ class ValueCheck {
     }
     if (!set.complete) return;
     for (const Diagnostic& d : outcome.failures.all()) findings_.confirm(d, set.description);
-    for (const size_t i : leaks_with_inputs(c_, root_.directory, set.values))
-      findings_.confirm(i, c_.diags.all()[i], set.description);
+    for (const Diagnostic& leak : leaks_with_inputs(c_, root_.directory, set.values))
+      findings_.confirm(leak, leak, set.description);
   }
 
   void inspect(const runtime::EvaluatedInstance& instance) {
@@ -145,7 +145,6 @@ void add_installed_providers(CheckedRoot& root) {
 
 void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOptions& options,
                        const PreflightSettings& rules) {
-  const size_t before = compilation.diags.all().size();
   const bool has_work =
       compilation.is_terraform() || preflight::OfflineRules(rules, *compilation.program, root.schemas).has_subjects();
   const bool evaluates =
@@ -169,7 +168,6 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
     findings.report();
     compilation.diags.append(std::move(obstacles));
   }
-  if (compilation.diags.all().size() > before) compilation.diags.sort(compilation.sources);
 }
 
 }  // namespace pravo::driver

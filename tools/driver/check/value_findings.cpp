@@ -6,7 +6,6 @@
 #include <fmt/ranges.h>
 
 #include "ir/diagnostics/evaluation.h"
-#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/mistakes.h"
@@ -15,6 +14,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "passes/analysis/slice.h"
 #include "passes/order/dependencies.h"
+#include "tools/driver/check/uncertain_errors.h"
 #include "tools/driver/compile/error_ranges.h"
 
 namespace pravo::driver {
@@ -47,10 +47,9 @@ void ValueFindings::Entry::withhold() {
   failure.notes.clear();
 }
 
-ValueFindings::ValueFindings(Compilation& compilation) : c_(compilation) {
-  for (size_t i = 0; i < c_.diags.all().size(); ++i) {
-    const Diagnostic& d = c_.diags.all()[i];
-    if (d.doubt == Doubt::Values) relaxed_.push_back(i);
+ValueFindings::ValueFindings(Compilation& compilation)
+    : c_(compilation), uncertain_(errors_that_need_values(compilation)) {
+  for (const Diagnostic& d : c_.diags.all()) {
     if (d.kind == diag::MisspeltAttribute.kind || d.kind == diag::SurplusAttribute.kind)
       misspellings_.insert(d.subject);
     if (d.kind == diag::InstancesUnknown.kind) explained_.emplace(d.range.file.index, d.range);
@@ -78,17 +77,16 @@ void ValueFindings::add_misspelling(const Diagnostic& mistake, const std::string
 }
 
 void ValueFindings::confirm(const Diagnostic& failure, const std::string& values) {
-  for (const size_t i : relaxed_) {
-    const Diagnostic& d = c_.diags.all()[i];
+  for (const Diagnostic& d : uncertain_) {
     // Unknown values spread marks, so that other failures prove no leak.
     if (is_same_place(d.range, failure.range) &&
         d.kind.has(diag::kSensitiveLeak) == (failure.kind == diag::SensitiveOutputValue.kind))
-      confirm(i, failure, values);
+      confirm(d, failure, values);
   }
 }
 
-void ValueFindings::confirm(size_t relaxed, const Diagnostic& failure, const std::string& values) {
-  confirmed_.try_emplace(relaxed, Entry{failure.kind, failure, {}}).first->second.add(values);
+void ValueFindings::confirm(const Diagnostic& uncertain, const Diagnostic& failure, const std::string& values) {
+  confirmed_.try_emplace(diagnostic_key(uncertain), Entry{failure.kind, failure, {}}).first->second.add(values);
 }
 
 bool ValueFindings::has(DiagnosticKind kind) const {
@@ -109,8 +107,8 @@ void ValueFindings::reword(ValueFindings redacted) {
       entry.withhold();
     }
   }
-  for (auto& [index, entry] : confirmed_) {
-    if (const auto other = redacted.confirmed_.find(index); other != redacted.confirmed_.end())
+  for (auto& [key, entry] : confirmed_) {
+    if (const auto other = redacted.confirmed_.find(key); other != redacted.confirmed_.end())
       entry.failure = std::move(other->second.failure);
     else
       entry.withhold();
@@ -118,7 +116,7 @@ void ValueFindings::reword(ValueFindings redacted) {
 }
 
 void ValueFindings::report() {
-  if (!confirmed_.empty()) restore_errors();
+  for (const auto& [key, entry] : confirmed_) c_.circumstances.confirmed[key] = {entry.circumstances(), {}};
   for (auto& [place, entry] : entries_) {
     Diagnostic& d = entry.failure;
     // A build step may create the file before the plan.
@@ -129,19 +127,6 @@ void ValueFindings::report() {
     move_to_own_code(d);
     c_.diags.add(std::move(d));
   }
-}
-
-void ValueFindings::restore_errors() {
-  Diagnostics judged;
-  for (size_t i = 0; i < c_.diags.all().size(); ++i) {
-    Diagnostic d = c_.diags.all()[i];
-    if (const auto entry = confirmed_.find(i); entry != confirmed_.end()) {
-      d.severity = Severity::Error;
-      d.message += fmt::format(" ({})", entry->second.circumstances());
-    }
-    judged.add(std::move(d));
-  }
-  c_.diags = std::move(judged);
 }
 
 // The static checks have the better messages.

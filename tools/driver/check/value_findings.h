@@ -14,16 +14,14 @@ namespace pravo::driver {
 
 class ValueFindings {
  public:
-  // The diagnostics of `compilation` must not change before report().
   explicit ValueFindings(Compilation& compilation);
 
   // `values` is empty for a failure with any values.
   void add(DiagnosticKind kind, const Diagnostic& failure, const std::string& values);
   void add_misspelling(const Diagnostic& mistake, const std::string& values);
-  // A relaxed error is certain for the values that fail at its place.
+  // An uncertain error is certain for the values that fail at its place.
   void confirm(const Diagnostic& failure, const std::string& values);
-  // `relaxed` is the index of a diagnostic.
-  void confirm(size_t relaxed, const Diagnostic& failure, const std::string& values);
+  void confirm(const Diagnostic& uncertain, const Diagnostic& failure, const std::string& values);
 
   bool empty() const { return entries_.empty() && confirmed_.empty(); }
   bool has(DiagnosticKind kind) const;
@@ -44,7 +42,6 @@ class ValueFindings {
     void withhold();
   };
 
-  void restore_errors();
   bool is_explained(SourceRange range) const;
   void move_to_own_code(Diagnostic& d) const;
 
@@ -52,8 +49,8 @@ class ValueFindings {
   std::multimap<uint32_t, SourceRange> explained_;  // by file
   std::map<std::tuple<uint32_t, uint32_t, std::string>, Entry> entries_;
   std::set<std::string> misspellings_;  // the attributes that were meant
-  std::vector<size_t> relaxed_;         // indexes of diagnostics
-  std::map<size_t, Entry> confirmed_;   // by the same
+  std::vector<Diagnostic> uncertain_;
+  std::map<DiagnosticKey, Entry> confirmed_;
 };
 
 }  // namespace pravo::driver

@@ -146,10 +146,9 @@ bool is_selected_environment(const RootEnvironment& environment, const RootOptio
 ValueSet read_set(Compilation& c, const RootOptions& options, const RootEnvironment& environment,
                   std::span<const SourceRange> ranges = {}) {
   ValueSet set = unread_set(environment);
-  std::optional<Diagnostics> before;
-  if (!is_selected_environment(environment, options)) before = c.diags;
-  std::optional<EnvironmentInputs> inputs = read_environment_inputs(c, options, environment, ranges);
-  if (before) c.diags = std::move(*before);
+  Diagnostics faults;
+  std::optional<EnvironmentInputs> inputs = read_environment_inputs(c, options, environment, ranges, faults);
+  if (is_selected_environment(environment, options)) c.diags.append(std::move(faults));
   if (!inputs) return set;
   set.inputs = std::move(inputs->values);
   set.values = values_or_unknowns(c, set.inputs, environment.is_guessed && lacks_plain_value(c, set.inputs));

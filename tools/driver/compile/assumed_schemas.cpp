@@ -135,22 +135,14 @@ std::optional<Version> locked_version(const Compilation& compilation, const std:
   return std::nullopt;
 }
 
-void offer_own_providers(Diagnostics& diags) {
-  if (!diags.has_errors()) return;
-  Diagnostics out;
-  for (Diagnostic d : diags.all()) {
-    for (const builtin::OwnProvider& own : builtin::own_providers())
-      for (const std::string_view argument : own.extra_arguments) {
-        const bool is_unknown = d.kind == diag::UnknownArgument.kind || d.kind == diag::CueFieldNotAllowed.kind;
-        if (is_unknown && d.subject == argument)
-          d.notes.push_back(
-              {{},
-               fmt::format("pravoc's built-in `{0}` provider has this argument; PRAVO_OWN_PROVIDERS={0} selects it",
-                           own.name)});
-      }
-    out.add(std::move(d));
-  }
-  diags = std::move(out);
+void offer_own_providers(Diagnostic& d) {
+  if (d.kind != diag::UnknownArgument.kind && d.kind != diag::CueFieldNotAllowed.kind) return;
+  for (const builtin::OwnProvider& own : builtin::own_providers())
+    if (std::ranges::count(own.extra_arguments, d.subject) > 0)
+      d.notes.push_back(
+          {{},
+           fmt::format("pravoc's built-in `{0}` provider has this argument; PRAVO_OWN_PROVIDERS={0} selects it",
+                       own.name)});
 }
 
 }  // namespace pravo::driver

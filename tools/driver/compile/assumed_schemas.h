@@ -24,7 +24,7 @@ std::unique_ptr<SchemaSource> with_builtin_schemas(SchemaSource& exact, const Co
                                                    std::string directory);
 
 // Tells of PRAVO_OWN_PROVIDERS where an installed release lacks an argument that the built-in provider has.
-void offer_own_providers(Diagnostics& diags);
+void offer_own_providers(Diagnostic& d);
 
 // The release of a provider in the lock file of the root in `directory`.
 std::optional<Version> locked_version(const Compilation& compilation, const std::string& directory,

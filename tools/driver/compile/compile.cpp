@@ -1,9 +1,7 @@
 #include "tools/driver/compile/compile.h"
 
 #include <algorithm>
-#include <set>
 #include <string_view>
-#include <tuple>
 
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/dialect.h"
@@ -13,13 +11,12 @@
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/compile/empty_configuration.h"
-#include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/key_recipients.h"
-#include "tools/driver/compile/skipped_blocks.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/compile/specification_help.h"
 #include "tools/driver/compile/static_evaluation.h"
 #include "tools/driver/compile/unread_files.h"
+#include "tools/driver/compile/verdict.h"
 
 namespace pravo::driver {
 
@@ -39,7 +36,7 @@ const std::string& base_directory(const CompileOptions& options, const Compilati
 }
 
 // A saved plan keeps its dialect, whatever has become of the evidence.
-void settle_dialect(CompileOptions& options, Compilation& c) {
+void decide_dialect(CompileOptions& options, Compilation& c) {
   if (options.dialect.reason.empty())
     options.dialect = choose_dialect(options.directory, options.environment, c.sources, c.names, c.diags);
   if (const runtime::Plan* plan = options.saved_plan) {
@@ -63,32 +60,12 @@ std::unique_ptr<frontend::Configuration> load_directory(CompileOptions& options,
     c.diags.emit({}, diag::NotForSpecification, options.variables.front().is_file ? "`-var-file`" : "`-var`",
                  "set a field that has `@tag(NAME)` with `-t NAME=VALUE`, or read the environment with `pravo.#Env`");
   if (!c.traits().takes_tags && !options.tags.empty()) c.diags.emit({}, diag::TagWithoutSpecification);
-  if (c.traits().has_dialects) settle_dialect(options, c);
+  if (c.traits().has_dialects) decide_dialect(options, c);
   if (c.diags.has_errors()) return unreadable_configuration();
   if (!found->from_state) return frontend_of(c.language).load(options, c.sources, c.names, c.diags);
   c.diags.emit({}, diag::NoConfiguration, options.directory)
       .help("a specification needs a `.cue` file that imports a package under `pravo.dev`");
   return empty_specification(c.names);
-}
-
-// How grave some faults are depends on what the command is about to do.
-void judge(Diagnostics& diags, const CompileOptions& options) {
-  diags.set_severity(options.planning ? Severity::Error : Severity::Warning,
-                     [](const Diagnostic& d) { return is_refused_by_plan(d.kind); });
-  if (options.files_may_come)
-    diags.set_severity(Severity::Warning, [](const Diagnostic& d) { return d.kind.has(diag::kWarningInCheck); });
-}
-
-void drop_repetitions(Diagnostics& diags) {
-  using Key = std::tuple<DiagnosticKind, uint32_t, uint32_t, uint32_t, std::string>;
-  std::set<Key> seen;
-  Diagnostics unique;
-  for (const Diagnostic& d : diags.all()) {
-    bool placed = d.range.valid();
-    Key key{d.kind, placed ? d.range.file.index : UINT32_MAX, d.range.begin, d.range.end, d.message};
-    if (seen.insert(std::move(key)).second) unique.add(d);
-  }
-  diags = std::move(unique);
 }
 
 void check_inputs(Compilation& c, const CompileOptions& options) {
@@ -104,7 +81,7 @@ void check_inputs(Compilation& c, const CompileOptions& options) {
 
 void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   SourceFiles files(base_directory(options, c), options.environment, c.program->dialect);
-  if (options.files_may_come) files.allow_partial_checkout();
+  if (options.checking) files.allow_partial_checkout();
   passes::CheckOptions checks;
   const std::unique_ptr<SchemaSource> schemas =
       options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);
@@ -122,16 +99,13 @@ void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
     checks.outside = key_recipients(c);
   }
   c.facts.emplace(passes::check(*c.program, c.sources, c.diags, checks));
-  drop_unused_of_skipped_blocks(c.sources, c.diags);
 }
 
-// The modules that tests run, each as the root that it is there. What they share with the configuration is reported
-// once.
+// The modules that tests run, each as the root that it is there.
 void check_test_modules(Compilation& c, const CompileOptions& options) {
   c.configuration->lower_tests({options.schemas}, c.diags, [&](const Program& program) {
     if (options.run_passes) passes::check(program, c.sources, c.diags, {options.schemas});
   });
-  drop_repetitions(c.diags);
 }
 
 }  // namespace
@@ -143,23 +117,30 @@ std::unique_ptr<Compilation> load_sources(const CompileOptions& given) {
   options.statics = static_inputs(*result, options);
   result->environment = options.environment;
   result->tags = options.tags;
-  if (options.language == &frontend::terraform_frontend()) settle_dialect(options, *result);
+  if (options.language == &frontend::terraform_frontend()) decide_dialect(options, *result);
   result->configuration = options.language == nullptr
                               ? load_directory(options, *result)
                               : options.language->load(options, result->sources, result->names, result->diags);
   result->prefix = display_prefix(base_directory(options, *result));
+  result->circumstances.checking = options.checking;
+  if (options.checking) tolerate_lowered_errors(*result);
   return result;
 }
 
-void compile_loaded(Compilation& c, const CompileOptions& options) { compile_loaded(c, options, {}); }
-
 void compile_loaded(Compilation& c, const CompileOptions& options, const std::function<void()>& after_lowering) {
+  analyse_loaded(c, options, after_lowering);
+  if (c.program) apply_verdicts(c);
+}
+
+void analyse_loaded(Compilation& c, const CompileOptions& options, const std::function<void()>& after_lowering) {
   c.schemas = options.schemas;
+  c.circumstances.planning = options.planning;
   if (!c.configuration->readable()) return;
   auto read_variables = [&] {
     if (!options.read_variables) return;
     // Nobody should type answers for a configuration that is refused.
-    c.inputs = c.configuration->read_inputs(options.variables, c.diags.has_errors() ? nullptr : options.ask, c.diags);
+    c.inputs = c.configuration->read_inputs(options.variables,
+                                            options.ask && !will_have_errors(c) ? options.ask : nullptr, c.diags);
   };
   if (!options.run_lowering) {
     read_variables();
@@ -175,25 +156,21 @@ void compile_loaded(Compilation& c, const CompileOptions& options, const std::fu
       options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);
   c.program.emplace(
       c.configuration->lower({options.schemas, &c.refactorings, runs_next, false, assumed.get()}, c.diags));
-  offer_own_providers(c.diags);
   if (after_lowering) after_lowering();
   for (const Diagnostic& d : c.diags.all())
-    if (d.severity == Severity::Error) c.early_errors.push_back(d);
+    if (c.diags.is_error(d)) c.early_errors.push_back(d);
   c.refactorings.modules.resize(c.program->bodies.size());  // a language may have none
   if (!options.keep_syntax) c.configuration->release_syntax();
   if (options.run_passes) run_passes(c, options, runs_next);
   passes::check_moves(*c.program, c.refactorings, c.diags);
-  judge(c.diags, options);
   read_variables();
   if (options.run_passes) check_inputs(c, options);
   if (c.configuration->has_test_modules()) check_test_modules(c, options);
-  drop_follow_ups(c.diags, c.sources);
   if (c.is_specification()) {
     use_specification_help(c.diags);
     note_excluded_files(c);
     report_variable_files(options.environment.resolve(options.directory), c.diags);
   }
-  c.diags.sort(c.sources);
 }
 
 std::unique_ptr<Compilation> compile(const CompileOptions& options) {

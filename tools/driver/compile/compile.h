@@ -16,6 +16,7 @@
 #include "ir/program/program.h"
 #include "ir/program/refactoring.h"
 #include "passes/check.h"
+#include "tools/driver/compile/circumstances.h"
 #include "tools/driver/compile/language.h"
 
 namespace pravo::runtime {
@@ -50,7 +51,7 @@ struct CompileOptions : frontend::LoadOptions {
   bool lenient = false;             // as when planning, errors in code that may not run are not reported
   bool prove = false;               // what becomes of each secret, too
   bool specification_leaks = true;  // false: the passes do not look for leaks in a specification
-  bool files_may_come = false;      // a file that functions name and that is not there is a warning
+  bool checking = false;            // for `check`, which reports some errors as warnings (verdict.h)
   DeprecationScope deprecations = DeprecationScope::All;
   bool keep_syntax = true;  // false: reports and runs need no expressions once they are lowered, and have more room
 };
@@ -70,7 +71,8 @@ struct Compilation {
   std::optional<passes::Proof> proof;
   SchemaSource* schemas = nullptr;  // that it was compiled with
   Diagnostics diags;
-  std::vector<Diagnostic> early_errors;      // of loading and lowering, before any was relaxed or suppressed
+  Circumstances circumstances;
+  std::vector<Diagnostic> early_errors;      // of loading and lowering, also those that are not reported
   std::string prefix;                        // what file names get in front when shown
   Refactorings refactorings;                 // what blocks say beside the program
   load::BackendArguments backend_arguments;  // of `init -backend-config`
@@ -100,10 +102,12 @@ struct Compilation {
 std::unique_ptr<Compilation> compile(const CompileOptions& options);
 // The two halves of compile(), for a caller that must know the configuration before it can start providers.
 std::unique_ptr<Compilation> load_sources(const CompileOptions& options);
-void compile_loaded(Compilation& compilation, const CompileOptions& options);
-// `after_lowering` may withdraw errors, which would keep the passes from giving advice.
+// `after_lowering` (may be empty) can withdraw errors, which would keep the passes from giving advice.
 void compile_loaded(Compilation& compilation, const CompileOptions& options,
-                    const std::function<void()>& after_lowering);
+                    const std::function<void()>& after_lowering = {});
+// The same without apply_verdicts(), for a caller that has further phases.
+void analyse_loaded(Compilation& compilation, const CompileOptions& options,
+                    const std::function<void()>& after_lowering = {});
 
 // What a saved plan keeps of the configuration that it was made of, to know it again.
 std::string source_digest(const Compilation& compilation);

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "frontend/terraform/load/file_names.h"
+#include "ir/base/path.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/syntax.h"
@@ -22,25 +23,6 @@ namespace {
 bool is_lost_file(const Diagnostic& d, const SourceManager& sources) {
   if (!d.range.valid() || !d.kind.has(diag::kUnreadFile)) return false;
   return load::is_configuration_name(sources.name(d.range.file));
-}
-
-std::string_view directory_of(std::string_view file) { return file.substr(0, file.rfind('/') + 1); }
-
-// What a lost file declares is not known. Its module may have what is referred to in it, and what calls of it name.
-void drop_what_may_be_declared(Diagnostics& diags, const SourceManager& sources) {
-  std::set<std::string_view> modules;
-  for (const Diagnostic& d : diags.all())
-    if (is_lost_file(d, sources)) modules.insert(directory_of(sources.name(d.range.file)));
-  if (modules.empty()) return;
-  auto may_be_declared = [&](const Diagnostic& d) {
-    if (d.kind.has(diag::kNotInInterface)) return true;
-    return d.range.valid() && modules.contains(directory_of(sources.name(d.range.file))) &&
-           d.kind.has(diag::kUndeclared);
-  };
-  Diagnostics kept;
-  for (const Diagnostic& d : diags.all())
-    if (!may_be_declared(d)) kept.add(d);
-  diags = std::move(kept);
 }
 
 }  // namespace
@@ -91,20 +73,29 @@ bool is_syntax_error(DiagnosticKind kind) {
          std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
 }
 
+FollowUps::FollowUps(const Diagnostics& diags, const SourceManager& sources) : sources_(sources) {
+  for (const Diagnostic& d : diags.all()) {
+    if (is_lost_file(d, sources)) incomplete_modules_.insert(path_dirname(sources.name(d.range.file)));
+    if (d.range.valid() && is_syntax_error(d.kind)) broken_lines_.insert(line_of(d));
+  }
+}
+
+std::pair<uint32_t, uint32_t> FollowUps::line_of(const Diagnostic& d) const {
+  return {d.range.file.index, sources_.position(d.range.file, d.range.begin).line};
+}
+
+bool FollowUps::contains(const Diagnostic& d) const {
+  // What a lost file declares is not known. Its module may have what is referred to in it, and what calls of it name.
+  if (!incomplete_modules_.empty() && d.kind.has(diag::kNotInInterface)) return true;
+  if (!d.range.valid()) return false;
+  if (d.kind.has(diag::kUndeclared) && incomplete_modules_.contains(path_dirname(sources_.name(d.range.file))))
+    return true;
+  return !broken_lines_.empty() && !is_syntax_error(d.kind) && broken_lines_.contains(line_of(d));
+}
+
 void drop_follow_ups(Diagnostics& diags, const SourceManager& sources) {
-  drop_what_may_be_declared(diags, sources);
-  using Line = std::pair<uint32_t, uint32_t>;  // file, line
-  auto line_of = [&](const Diagnostic& d) {
-    return Line(d.range.file.index, sources.position(d.range.file, d.range.begin).line);
-  };
-  std::set<Line> broken;
-  for (const Diagnostic& d : diags.all())
-    if (d.range.valid() && is_syntax_error(d.kind)) broken.insert(line_of(d));
-  if (broken.empty()) return;
-  Diagnostics kept;
-  for (const Diagnostic& d : diags.all())
-    if (!d.range.valid() || is_syntax_error(d.kind) || !broken.contains(line_of(d))) kept.add(d);
-  diags = std::move(kept);
+  const FollowUps follow_ups(diags, sources);
+  diags.revise([&](const Diagnostic& d) { return !follow_ups.contains(d); });
 }
 
 void require_installed_modules(Diagnostics& diags) {
@@ -112,10 +103,7 @@ void require_installed_modules(Diagnostics& diags) {
 }
 
 void drop_missing_configuration(Diagnostics& diags) {
-  Diagnostics kept;
-  for (const Diagnostic& d : diags.all())
-    if (d.kind != diag::NoConfiguration.kind) kept.add(d);
-  diags = std::move(kept);
+  diags.revise([](const Diagnostic& d) { return d.kind != diag::NoConfiguration.kind; });
 }
 
 }  // namespace pravo::driver

@@ -1,6 +1,9 @@
 // What is said only because a file or a line of one could not be understood.
 #pragma once
 
+#include <set>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "ir/diagnostics/diagnostics.h"
@@ -8,9 +11,23 @@
 
 namespace pravo::driver {
 
-// Drops what later layers report on the lines where a syntax error starts: the tree stands there for a guess at what
-// was meant, and what is wrong with a guess helps nobody. Drops also what is said to be declared nowhere and may be
-// declared in a file that could not be read. Takes time for the diagnostics, and nothing without such errors.
+// What later layers report on the lines where a syntax error starts: the tree stands there for a guess at what was
+// meant, and what is wrong with a guess helps nobody. Also what is said to be declared nowhere and may be declared in a
+// file that could not be read.
+class FollowUps {
+ public:
+  FollowUps(const Diagnostics& diags, const SourceManager& sources);
+  bool contains(const Diagnostic& d) const;
+
+ private:
+  std::pair<uint32_t, uint32_t> line_of(const Diagnostic& d) const;
+
+  const SourceManager& sources_;
+  std::set<std::string> incomplete_modules_;              // their directories
+  std::set<std::pair<uint32_t, uint32_t>> broken_lines_;  // file and line
+};
+
+// For diagnostics that get no verdict (verdict.h).
 void drop_follow_ups(Diagnostics& diags, const SourceManager& sources);
 
 // The diagnostics for people, each once: one mistake in the configuration of a resource or module with many instances

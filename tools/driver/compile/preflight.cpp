@@ -107,13 +107,11 @@ settings::PlanSettings load_plan_settings(Compilation& compilation, const std::s
 
 std::shared_ptr<const PreflightSettings> check_preflight(Compilation& compilation, const std::string& directory) {
   if (!compilation.program) return nullptr;
-  const size_t before = compilation.diags.all().size();
   auto rules = has_settings_file(settings_path(compilation, directory)) ? nullptr : shared_catalogues();
   if (rules == nullptr) rules = std::make_shared<const PreflightSettings>(load_preflight(compilation, directory));
   if (!compilation.diags.has_errors())
     preflight::report_constant_duplicates(*rules, *compilation.program, compilation.refactorings, *compilation.schemas,
                                           compilation.diags);
-  if (compilation.diags.all().size() > before) compilation.diags.sort(compilation.sources);
   return rules;
 }
 

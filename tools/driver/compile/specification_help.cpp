@@ -1,7 +1,6 @@
 #include "tools/driver/compile/specification_help.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/wording.h"
@@ -20,14 +19,12 @@ void drop_repeated_steps(Diagnostic& d) {
 }  // namespace
 
 void use_specification_help(Diagnostics& diags) {
-  Diagnostics reworded;
-  for (Diagnostic d : diags.all()) {
+  diags.revise([](Diagnostic& d) {
     const auto row = std::ranges::find(kCueWordings.helps, d.kind, &DiagnosticHelp::kind);
     if (row != kCueWordings.helps.end()) d.help = row->text;
     if (d.kind == diag::SensitiveInForEach.kind || d.kind == diag::SensitiveInEnabled.kind) drop_repeated_steps(d);
-    reworded.add(std::move(d));
-  }
-  diags = std::move(reworded);
+    return true;
+  });
 }
 
 }  // namespace pravo::driver

@@ -28,13 +28,12 @@ void note_excluded_files(Compilation& compilation) {
   const cue::Packages* packages = frontend::specification_packages(*compilation.configuration);
   if (packages == nullptr || !compilation.diags.has_errors()) return;
   std::vector<cue::Identifier> tags = packages->unset_tags.conditions;
-  const Diagnostics found = std::exchange(compilation.diags, {});
-  for (const Diagnostic& d : found.all()) {
-    Diagnostics::Builder added = compilation.diags.add(d);
+  compilation.diags.revise([&](Diagnostic& d) {
     if (d.kind == diag::CueUndeclared.kind || d.kind.has(diag::kIncomplete))
       for (const cue::Identifier& tag : std::exchange(tags, {}))
-        added.note(tag.range, fmt::format("the tag `{0}` is not set; `-t {0}` selects other files", tag.text));
-  }
+        d.notes.push_back({tag.range, fmt::format("the tag `{0}` is not set; `-t {0}` selects other files", tag.text)});
+    return true;
+  });
 }
 
 }  // namespace pravo::driver

@@ -6,6 +6,7 @@
 #include "runtime/validate.h"
 #include "tools/driver/compile/error_ranges.h"
 #include "tools/driver/compile/source_files.h"
+#include "tools/driver/compile/verdict.h"
 #include "tools/driver/compile/workspaces.h"
 
 namespace pravo::driver {
@@ -60,23 +61,15 @@ bool confirm_errors(Compilation& c, const ValidationHost& host) {
   if (!evaluate_like_terraform(c, host, found)) return false;
 
   const ErrorRanges confirmed(found);
-  Diagnostics judged;
-  for (Diagnostic d : c.diags.all()) {
-    if (needs_confirmation(d) && !confirmed.overlap(d.range)) {
-      d.severity = Severity::Warning;
-      d.notes.push_back({{},
-                         d.kind.has(diag::kEphemeralLeak)
-                             ? "this is an error in `pravoc check`, and `plan` refuses the configuration"
-                             : "this is an error in `pravoc check` if it fails every plan"});
-    }
-    judged.add(std::move(d));
-  }
+  for (const Diagnostic& d : c.diags.all())
+    if (needs_confirmation(d) && !confirmed.overlap(d.range))
+      c.circumstances.accepted_by_terraform.insert(diagnostic_key(d));
+  apply_verdicts(c);
   // The static checks have the better messages.
-  const ErrorRanges reported(judged);
+  const ErrorRanges reported(c.diags);
   for (size_t i = certain; i < found.all().size(); ++i)
     if (const Diagnostic& d = found.all()[i]; d.severity != Severity::Error || !reported.overlap(d.range))
-      judged.add(d);
-  c.diags = std::move(judged);
+      c.diags.add(d);
   return true;
 }
 
@@ -84,9 +77,10 @@ bool confirm_errors(Compilation& c, const ValidationHost& host) {
 
 bool validate_loaded(Compilation& c, const CompileOptions& options, const ValidationHost& host) {
   const bool loaded = !c.diags.has_errors();
-  compile_loaded(c, options);
+  analyse_loaded(c, options);
   if (!c.program) return true;
   const bool in_doubt = loaded && c.is_terraform() && std::ranges::any_of(c.diags.all(), needs_confirmation);
+  if (!in_doubt) apply_verdicts(c);
   const bool finished =
       in_doubt ? confirm_errors(c, host) : ask_providers(runtime::validate, *c.program, c.environment, host, c.diags);
   c.diags.sort(c.sources);

@@ -7,7 +7,6 @@
 #include "ir/schema/schema_index.h"
 #include "passes/lint/secret_origins.h"
 #include "runtime/preflight/constant_duplicates.h"
-#include "tools/driver/check/relax_uncertain.h"
 #include "tools/driver/compile/preflight.h"
 #include "tools/driver/editor/analysis/findings_by_file.h"
 

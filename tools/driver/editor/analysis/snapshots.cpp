@@ -8,7 +8,6 @@
 
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
-#include "ir/diagnostics/load.h"
 #include "tools/driver/check/check_root.h"
 #include "tools/driver/check/unfinished_code.h"
 #include "tools/driver/check/value_check.h"
@@ -34,12 +33,6 @@ size_t disk_stamp(const FileAccesses& inputs) {
         stamp =
             llvm::hash_combine(stamp, status.getSize(), status.getLastModificationTime().time_since_epoch().count());
   return stamp;
-}
-
-// The loader drops what it cannot read, which may be a value or a `sensitive`. Lowering only makes it unknown.
-bool loses_code(const Diagnostic& d) {
-  return d.severity == Severity::Error && !d.kind.has(diag::kNotInInterface | diag::kRootOnly) &&
-         d.kind != diag::MissingModuleArgument.kind && d.kind != diag::ModuleDirectoryMissing.kind;
 }
 
 std::shared_ptr<const std::vector<ValueSet>> usable_value_sets(CheckedRoot& root, const RootOptions& options) {
