@@ -103,8 +103,8 @@ class Reach {
       const bool is_chosen = survey.environment ? survey.environment->is_selected_by(environment) : !awaits_name;
       std::optional<OmittedRoot::Kind> omission = omission_of(candidate, role);
       if (!omission && awaits_name && candidate.selected && environment.empty()) omission = OmittedRoot::Kind::Pattern;
-      const bool is_example = candidate.selected && role == Role::Root && !candidate.named && !survey.has_own_state &&
-                              !survey.environment && survey.kind == "terraform" &&
+      const bool is_example = candidate.selected && role == Role::Root && !candidate.named &&
+                              !survey.facts.has_own_state && !survey.environment && survey.kind == "terraform" &&
                               driver::description_of(survey.directory)->is_unchecked;
       if (is_example) omission = OmittedRoot::Kind::Example;
       for (const std::string& link : candidate.links) survey.inputs.insert({Input::Kind::Read, link, ""});
@@ -247,7 +247,7 @@ class Reach {
     out.more_reasons = root.reason_count - out.reasons.size();
     out.shared_state = shared_state(index);
     out.environment = root.environment();
-    out.has_own_state = root.survey.has_own_state || root.survey.environment;
+    out.has_own_state = root.survey.facts.has_own_state || root.survey.environment;
     out.has_backend = root.survey.has_backend;
     out.was_broken = root.was_broken();
     if (const auto old = renames_.find(root.survey.directory); old != renames_.end())

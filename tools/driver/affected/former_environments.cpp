@@ -78,7 +78,7 @@ std::vector<Survey> compare_with_former_environments(std::vector<Survey>& survey
     has_new_settings |= repository::last_name(path) == settings::kSettingsFileName && former.restore(path);
   std::map<std::string, std::vector<Survey*>> by_directory;
   for (Survey& survey : surveys)
-    if (!survey.is_library && !repository.changes.empty() && (has_new_settings || survey.environment))
+    if (!survey.facts.is_library && !repository.changes.empty() && (has_new_settings || survey.environment))
       by_directory[survey.directory].push_back(&survey);
   std::vector<Survey> out;
   for (const auto& entry : by_directory) {

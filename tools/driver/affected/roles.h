@@ -1,7 +1,6 @@
 // Which directories are roots, and which are parts of other configurations.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
@@ -11,13 +10,7 @@
 
 namespace pravo::affected {
 
-enum class Role : uint8_t {
-  Root,
-  Part,
-  // These are taken for parts without proof, so the user is told when a change reaches them.
-  Library,         // nothing uses it
-  UsedLikeModule,  // but it is configured like a root
-};
+using repository::Role;
 
 // By directory.
 std::map<std::string, Role> find_roles(const std::vector<Survey>& surveys, const Selection& selection);

@@ -102,7 +102,7 @@ class Surveyor {
       out_.written = *unit.state;
     else if (unit.generates_backend || unit.modules.size() > 1 || (unit.has_source && unit.modules.empty()))
       out_.written = {};
-    out_.has_own_state = true;
+    out_.facts.has_own_state = true;
     out_.has_backend |= unit.state.has_value();
     if (unit.unreadable)
       out_.failure =
@@ -206,14 +206,11 @@ class Surveyor {
     }
     out_.has_backend |= configuration.root().backend.has_value();
     if (in_unit) return;
-    out_.has_own_state = out_.has_backend || has_entry_in(directory, "terraform.tfstate") ||
-                         has_entry_in(directory, "terraform.tfstate.d");
     const load::Module& root = configuration.root();
     for (const load::Variable& variable : root.variables) out_.variables.emplace(c.names.text(variable.name.id));
-    out_.configures_providers = !root.providers.empty();
-    out_.configures_backend = root.backend && !root.backend->config.attributes.empty();
+    out_.facts = repository::facts_of_module(root, directory);
     out_.does_nothing = !out_.has_backend && root.resources.empty() && root.calls.empty() && root.outputs.empty();
-    out_.is_library = repository::looks_like_library(c);
+    out_.facts.is_library = repository::looks_like_library(c);
     if (!configuration.root_tests.empty() || has_entry_in(directory, "tests")) add_test_modules();
   }
 
@@ -229,7 +226,7 @@ class Surveyor {
     CueSources sources = find_cue_sources(directory);
     out_.inputs.merge(sources.inputs);
     out_.has_backend = driver::has_settings_backend(directory);
-    out_.has_own_state = out_.has_backend;
+    out_.facts = repository::facts_of_specification(directory);
     if (!sources.has_tags || (out_.environment && !out_.environment->tags.empty())) return false;
     if (sources.reads_states) out_.reads.push_back({{}, "#RemoteOutputs"});
     for (const std::string& path : sources.outer_paths)

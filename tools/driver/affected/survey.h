@@ -10,6 +10,7 @@
 #include "tools/driver/affected/input.h"
 #include "tools/driver/affected/repository.h"
 #include "tools/driver/compile/root_description.h"
+#include "tools/driver/repository/roles.h"
 #include "tools/driver/repository/state_reads.h"
 
 namespace pravo::affected {
@@ -25,13 +26,10 @@ struct Survey {
   std::vector<std::string> external_states;
   bool is_excluded = false;
   std::string_view kind = "terraform";
-  std::string failure;  // why it does not load, without any value; empty if it does
-  bool is_library = false;
-  bool does_nothing = false;   // such as a directory of declarations that other roots link to
-  bool has_own_state = false;  // it is a root even if another one calls it
+  std::string failure;          // why it does not load, without any value; empty if it does
+  repository::RoleFacts facts;  // without those on how it is reached
+  bool does_nothing = false;    // such as a directory of declarations that other roots link to
   bool has_backend = false;
-  bool configures_providers = false;  // as roots do
-  bool configures_backend = false;    // its `backend` block is not empty
   std::set<std::string> variables;
   std::set<Input> inputs;
   repository::StateAddress written;

@@ -62,6 +62,7 @@ void check_specification(CheckedRoot& root, const RootOptions& options) {
     find_uncertain_errors(*variant, options.directory);
     if (const auto rules = check_preflight(*variant, options.directory))
       check_with_values(root, *variant, options, *rules);
+    variant->circumstances.is_also_called = options.is_also_called;
     apply_verdicts(*variant);
   }
   merge_variants(root, options.prove);
@@ -130,6 +131,7 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
     report_committed_values(compilation, options.directory);
   if (is_readable_terraform(compilation))
     compilation.circumstances.copied_by_units = files_copied_by_units(compilation);
+  compilation.circumstances.is_also_called = options.is_also_called;
   apply_verdicts(compilation);
   if (!compilation.early_errors.empty() && compilation.diags.has_errors()) root.unchecked.emplace(kPartsWithErrors);
   root.suppressed = apply_suppressions(compilation, options.directory);

@@ -25,11 +25,12 @@ struct RootOptions : frontend::LoadOptions {
   std::vector<frontend::VarArgument> variables;        // -var and -var-file, in order
   std::vector<std::shared_ptr<SchemaSource>> schemas;  // take precedence over those that `init` has saved
   bool prove = false;
-  bool ask_providers = false;  // the installed ones validate each instance
-  bool shares_tags = false;    // other roots get the same -t, so this one takes only the tags that it declares
-  bool as_module = false;      // the directory is a library, whatever it looks like
-  bool keep_syntax = false;    // for queries on the result
-  bool whole_root = true;      // false: the editor needs no findings of evaluation, as for a slice
+  bool ask_providers = false;   // the installed ones validate each instance
+  bool shares_tags = false;     // other roots get the same -t, so this one takes only the tags that it declares
+  bool as_module = false;       // the directory is a library, whatever it looks like
+  bool is_also_called = false;  // another root calls this one as a module
+  bool keep_syntax = false;     // for queries on the result
+  bool whole_root = true;       // false: the editor needs no findings of evaluation, as for a slice
   FixDetail fixes = FixDetail::Edits;
   std::set<std::string> rotate;  // see MigrationOptions
   std::string only_environment;  // empty: the values of all environments are evaluated

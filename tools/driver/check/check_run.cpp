@@ -19,6 +19,7 @@
 #include "tools/driver/check/state_summary.h"
 #include "tools/driver/check/unique_findings.h"
 #include "tools/driver/repository/real_paths.h"
+#include "tools/driver/repository/roles.h"
 #include "tools/driver/repository/used_directories.h"
 
 namespace pravo::driver {
@@ -35,9 +36,12 @@ struct RootCandidate {
   State state = State::Waiting;
   std::vector<size_t> likely_callees;
   size_t waiting_callers = 0;  // that have this among their likely callees
-  size_t users = 0;            // checked candidates that do use it
+  size_t users = 0;            // checked candidates that it is a part of
+  bool is_named = false;
+  bool is_also_called = false;  // it is a root, although another one calls it
   // What remains once the compilation is released.
   std::vector<size_t> used;
+  std::vector<size_t> called_roots;
   RootSummary summary;
   std::vector<Finding> findings;
   std::vector<std::string> own_files;  // of its root module and its variables
@@ -81,6 +85,8 @@ class CheckRun {
           ++candidates_[used].users;
           if (candidates_[used].state == RootCandidate::State::Waiting) finish(used, RootCandidate::State::Skipped);
         }
+        for (const size_t called : std::exchange(candidates_[i].called_roots, {}))
+          note_called_root(candidates_[called]);
       }
     }
     return collect();
@@ -97,6 +103,7 @@ class CheckRun {
         candidates_.emplace_back().summary.directory = directory;
       else if (std::string& known = candidates_[index].summary.directory; disk_.resolve(known).is_link)
         known = directory;
+      candidates_[index].is_named |= request_.roots.named.contains(directory);
     }
   }
 
@@ -130,8 +137,16 @@ class CheckRun {
     for (const size_t callee : candidates_[index].likely_callees) --candidates_[callee].waiting_callers;
   }
 
+  void note_called_root(RootCandidate& root) {
+    // The guess has missed this call.
+    if (!std::exchange(root.is_also_called, true) && root.state == RootCandidate::State::Checked) check(root, true);
+  }
+
   void check(RootCandidate& candidate, bool alone) {
     RootOptions options = request_.root;
+    options.is_also_called = candidate.is_also_called;
+    candidate.used.clear();
+    candidate.called_roots.clear();
     options.directory = candidate.summary.directory;
     // With several roots, they are the parallelism.
     if (!alone) options.threads = 1;
@@ -152,11 +167,25 @@ class CheckRun {
     if (request_.visit) request_.visit(*root);
   }
 
+  void add_uses(const Compilation& compilation, RootCandidate& user) const {
+    const std::vector<std::string> directories = used_directories(compilation);
+    for (size_t i = 0; i < directories.size(); ++i) {
+      const auto used = by_real_path_.find(directories[i]);
+      if (used == by_real_path_.end()) continue;
+      repository::RoleFacts facts =
+          compilation.is_terraform() ? repository::facts_of_module(compilation.terraform().modules[i + 1], used->first)
+                                     : repository::facts_of_specification(used->first);
+      facts.is_named = candidates_[used->second].is_named;
+      facts.is_called = true;
+      if (!repository::stands_alone(repository::role_of(facts)))
+        user.used.push_back(used->second);
+      else if (&candidates_[used->second] != &user)
+        user.called_roots.push_back(used->second);
+    }
+  }
+
   void summarise(const Compilation& compilation, RootCandidate& candidate) const {
-    if (request_.roots.from_pattern)
-      for (const std::string& directory : used_directories(compilation))
-        if (const auto used = by_real_path_.find(directory); used != by_real_path_.end())
-          candidate.used.push_back(used->second);
+    if (request_.roots.from_pattern) add_uses(compilation, candidate);
     RootSummary& summary = candidate.summary;
     summary.tags.insert(compilation.tags.begin(), compilation.tags.end());
     const frontend::Configuration& configuration = *compilation.configuration;

@@ -2,35 +2,27 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "frontend/terraform/load/config.h"
 #include "tools/driver/repository/directories.h"
 #include "tools/driver/repository/libraries.h"
+#include "tools/driver/repository/roles.h"
 #include "tools/driver/repository/used_directories.h"
 
 namespace pravo::compare {
-
-namespace {
-
-bool has_state(const std::string& directory, const driver::Compilation& compilation) {
-  std::error_code ignored;
-  return compilation.terraform().root().backend || std::filesystem::exists(directory + "/terraform.tfstate", ignored) ||
-         std::filesystem::exists(directory + "/terraform.tfstate.d", ignored);
-}
-
-}  // namespace
 
 ComparedRoots select_roots(const std::vector<std::string>& arguments) {
   const repository::RootCandidates candidates = repository::find_source_directories(arguments);
   if (!candidates.error.empty()) return {{}, {}, candidates.error};
   if (!candidates.from_pattern) return {candidates.directories, {}, {}};
-  std::set<std::string> certain(arguments.begin(), arguments.end());
-  std::set<std::string> without_plan;
+  std::map<std::string, repository::RoleFacts> facts;
   std::set<std::string> called;  // real paths
   for (const std::string& directory : candidates.directories) {
+    // Terraform has no plan for a specification, just as for a library.
     if (driver::is_specification_directory(directory)) {
-      without_plan.insert(directory);
+      facts[directory].is_library = true;
       continue;
     }
     driver::CompileOptions options;
@@ -41,18 +33,20 @@ ComparedRoots select_roots(const std::vector<std::string>& arguments) {
     if (!compilation->configuration->readable() || !compilation->is_terraform()) continue;
     for (const std::string& used : driver::used_directories(*compilation)) called.insert(used);
     for (const std::string& helper : driver::test_helper_directories(*compilation)) called.insert(helper);
-    if (has_state(directory, *compilation)) certain.insert(directory);
-    if (repository::looks_like_library(*compilation)) without_plan.insert(directory);
+    facts[directory] = repository::facts_of_module(compilation->terraform().root(), directory);
+    facts[directory].is_library = repository::looks_like_library(*compilation);
   }
   ComparedRoots out;
   std::set<std::string> seen;
   for (const std::string& directory : candidates.directories) {
     if (!seen.insert(directory).second) continue;
     std::error_code ignored;
-    if (certain.contains(directory))
-      out.roots.push_back(directory);
-    else if (!called.contains(std::filesystem::canonical(directory, ignored)))
-      (without_plan.contains(directory) ? out.left_out : out.roots).push_back(directory);
+    repository::RoleFacts& known = facts[directory];
+    known.is_named = candidates.named.contains(directory);
+    known.is_called = called.contains(std::filesystem::canonical(directory, ignored));
+    const repository::Role role = repository::role_of(known);
+    if (role == repository::Role::Root) out.roots.push_back(directory);
+    if (role == repository::Role::Library) out.left_out.push_back(directory);
   }
   // They cannot be compared from here, which the result must say.
   for (const std::string& unit : candidates.units) {

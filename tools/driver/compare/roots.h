@@ -12,7 +12,6 @@ struct ComparedRoots {
   std::string error;
 };
 
-// Below `DIR/...`, a module that another directory calls is a root only if it has a backend or a state.
 ComparedRoots select_roots(const std::vector<std::string>& arguments);
 
 }  // namespace pravo::compare

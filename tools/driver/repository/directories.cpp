@@ -148,6 +148,7 @@ RootCandidates find_source_directories(const std::vector<std::string>& arguments
     if (!top) {
       out.arguments.push_back(argument);
       out.directories.push_back(argument);
+      out.named.insert(argument);
       continue;
     }
     const size_t before = out.directories.size();

@@ -15,9 +15,10 @@ namespace pravo::repository {
 struct RootCandidates {
   std::vector<std::string> arguments;    // without `/...`
   std::vector<std::string> directories;  // in the order of the arguments, then of their paths
-  // An argument was `DIR/...`. A directory that another one calls or imports is then no root.
+  // An argument was `DIR/...`. roles.h then decides which of the directories are roots.
   bool from_pattern = false;
   std::string error;
+  std::set<std::string> named{};  // the directories that an argument without `/...` names
   // The others are those below a `DIR/...`.
   std::vector<std::string> units{};      // the directories with a `terragrunt.hcl`
   std::vector<std::string> hcl_files{};  // that may be Terragrunt's

@@ -60,6 +60,10 @@ bool is_module_repository(const std::filesystem::path& directory) {
 
 }  // namespace
 
+bool has_sign_of_root(const load::Module& module) {
+  return has_root_blocks(module) || has_root_files(module.canonical);
+}
+
 bool looks_like_library(const driver::Compilation& compilation) {
   const load::Module& root = compilation.terraform().root();
   if (has_root_blocks(root)) return false;

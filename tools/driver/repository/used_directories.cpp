@@ -28,10 +28,7 @@ std::vector<std::string> imported_directories(const Compilation& compilation) {
     // The directories above a package are read too, and may hold another root.
     const auto next = std::next(at);
     if (*at == own || (next != read.end() && next->starts_with(*at))) continue;
-    // A package that has a state is a root, too.
-    if (std::error_code ignored; !std::filesystem::exists(*at + "pravo.state", ignored) &&
-                                 !std::filesystem::exists(*at + "pravo.state.d", ignored))
-      out.push_back(at->substr(0, at->size() - 1));
+    out.push_back(at->substr(0, at->size() - 1));
   }
   return out;
 }

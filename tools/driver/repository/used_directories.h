@@ -1,5 +1,4 @@
-// The directories that a root uses as modules or packages. They are no roots of a `check DIR/...`: a module may do what
-// a root must not, and its diagnostics are reported with those of its caller.
+// The directories that a root uses as modules or packages. roles.h decides whether they are roots too.
 #pragma once
 
 #include <string>
@@ -9,7 +8,7 @@
 
 namespace pravo::driver {
 
-// Real paths, without that of the root itself.
+// Real paths, without that of the root itself. Those of modules are in the order of Configuration::modules.
 std::vector<std::string> used_directories(const Compilation& compilation);
 
 // The real paths of the modules below `tests` that the loaded test files use. A test may also run a root that lies

@@ -31,9 +31,11 @@ bool is_walked(std::string_view path, std::string_view folder) {
   return true;
 }
 
-// Equal for two texts of a file if they call the same modules. It runs on each keystroke, so it builds no index.
+// Equal for two texts of a file if they call the same modules and have the same `terraform` blocks, which may hold a
+// backend. It runs on each keystroke, so it builds no index.
 std::string call_signature(const std::string& text) {
-  if (text.find("module") == std::string::npos) return {};
+  const bool may_have_backend = text.find("backend") != std::string::npos || text.find("cloud") != std::string::npos;
+  if (!may_have_backend && text.find("module") == std::string::npos) return {};
   SourceManager sources;
   Diagnostics ignored;
   const hcl::SyntaxTree tree = hcl::parse_native(sources, sources.add("", text), ignored);
@@ -41,7 +43,9 @@ std::string call_signature(const std::string& text) {
   std::string signature;
   for (uint32_t i = 0; i < tree.child_count(tree.root); ++i) {
     const hcl::NodeId block = tree.child(tree.root, i);
-    if (tree.kind(block) != hcl::NodeKind::Block || name(block) != "module") continue;
+    if (tree.kind(block) != hcl::NodeKind::Block) continue;
+    if (may_have_backend && name(block) == "terraform") signature += sources.text(tree.range(block));
+    if (name(block) != "module") continue;
     const hcl::NodeId body = tree.child(block, tree.child_count(block) - 1);
     signature += sources.text(SourceRange{tree.file, tree.range(block).begin, tree.range(body).begin});
     for (uint32_t j = 0; j < tree.child_count(body); ++j)
@@ -49,23 +53,6 @@ std::string call_signature(const std::string& text) {
         signature += sources.text(tree.range(item));
   }
   return signature;
-}
-
-std::set<std::string> called_directories(const std::string& directory) {
-  SourceManager sources;
-  Names names;
-  Diagnostics ignored;
-  load::Configuration configuration;
-  load::Module& module = configuration.modules.emplace_back();
-  module.directory = std::string(".");
-  load::read_module(directory, false, 1, configuration, module, sources, names, ignored);
-  std::set<std::string> called;
-  for (const load::ModuleCall& call : module.calls) {
-    if (call.source_broken || call.source.empty()) continue;
-    const ModuleSource source = parse_module_source(call.source);
-    if (source.is_local()) called.insert(resolved_path(load::join_path(directory, source.path)));
-  }
-  return called;
 }
 
 }  // namespace
@@ -158,6 +145,22 @@ void RootIndex::walk(const std::string& directory, repository::SearchFilter& fil
   }
 }
 
+void RootIndex::read_calls(const std::string& directory, Directory& out) {
+  SourceManager sources;
+  Names names;
+  Diagnostics ignored;
+  load::Configuration configuration;
+  load::Module& module = configuration.modules.emplace_back();
+  module.directory = std::string(".");
+  load::read_module(directory, false, 1, configuration, module, sources, names, ignored);
+  out.facts = repository::facts_of_module(module, directory);
+  for (const load::ModuleCall& call : module.calls) {
+    if (call.source_broken || call.source.empty()) continue;
+    const ModuleSource source = parse_module_source(call.source);
+    if (source.is_local()) out.uses.insert(resolved_path(load::join_path(directory, source.path)));
+  }
+}
+
 const RootIndex::Directory& RootIndex::scan(const std::string& directory) {
   if (const auto known = scanned_.find(directory); known != scanned_.end()) return known->second;
   in_progress_ = directory;
@@ -173,6 +176,7 @@ const RootIndex::Directory& RootIndex::scan(const std::string& directory) {
   }
   out.configuration = has_sources(directory);
   if (out.configuration && out.has_cue && is_specification_directory(directory)) {
+    out.facts = repository::facts_of_specification(directory);
     RootOptions options;
     options.directory = directory;
     const std::unique_ptr<CheckedRoot> root = load_root(options);
@@ -182,7 +186,7 @@ const RootIndex::Directory& RootIndex::scan(const std::string& directory) {
       out.reads.insert(
           resolved_path(parent_directory(load::join_path(directory, compilation.sources.name(FileId(i))))));
   } else if (out.configuration) {
-    out.uses = called_directories(directory);
+    read_calls(directory, out);
   }
   return scanned_[directory] = std::move(out);
 }
@@ -223,7 +227,10 @@ bool RootIndex::has_configuration(const std::string& directory) const {
 }
 
 bool RootIndex::is_root(const std::string& directory) const {
-  return candidates_.contains(directory) && !used_.contains(directory) && has_configuration(directory);
+  if (!candidates_.contains(directory) || !has_configuration(directory)) return false;
+  repository::RoleFacts facts = scanned_.at(directory).facts;
+  facts.is_called = used_.contains(directory);
+  return repository::stands_alone(repository::role_of(facts));
 }
 
 std::vector<std::string> RootIndex::roots_of(const std::string& file) const {

@@ -9,6 +9,7 @@
 
 #include "tools/driver/compile/documents.h"
 #include "tools/driver/repository/directories.h"
+#include "tools/driver/repository/roles.h"
 
 namespace pravo::driver {
 
@@ -40,13 +41,15 @@ class RootIndex {
     bool configuration = false;
     bool has_cue = false;
     std::vector<std::string> files;
-    std::set<std::string> uses;   // as modules or packages, so that they are no roots
+    repository::RoleFacts facts;
+    std::set<std::string> uses;   // as modules or packages
     std::set<std::string> reads;  // other directories that a specification reads, and the targets of linked files
   };
 
   void apply_edit(const std::string& path, const std::string& text);
   void walk(const std::string& directory, repository::SearchFilter& filter);
   const Directory& scan(const std::string& directory);
+  static void read_calls(const std::string& directory, Directory& out);
   void link();
   bool is_root(const std::string& directory) const;
 
