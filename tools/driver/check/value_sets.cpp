@@ -21,6 +21,7 @@
 #include "tools/driver/check/environment_inputs.h"
 #include "tools/driver/compile/root_description.h"
 #include "tools/driver/repository/discovery.h"
+#include "tools/driver/repository/libraries.h"
 #include "tools/driver/state/environment_guard.h"
 
 namespace pravo::driver {
@@ -242,10 +243,13 @@ bool needs_environment(const Compilation& c, const std::vector<ValueSet>& sets) 
 ValueSet plain_set(const Compilation& c, bool has_file, bool library, const std::set<std::string>& open_variables) {
   const std::string workspace = c.environment.get("TF_WORKSPACE");
   const bool others_follow = !has_file && (library || lacks_plain_value(c, c.inputs) || !c.unit_directories.empty());
+  // Such a directory may be a module whose callers are elsewhere, and they would replace its empty defaults.
+  const bool may_be_module =
+      c.is_terraform() && c.inputs.empty() && !repository::has_sign_of_root(c.terraform().root());
   std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
   if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
   ValueSet set{std::move(description),
-               values_or_unknowns(c, c.inputs, others_follow),
+               values_or_unknowns(c, c.inputs, others_follow || (may_be_module && !has_file)),
                workspace,
                !others_follow,
                has_file,
