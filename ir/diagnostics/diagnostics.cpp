@@ -66,6 +66,10 @@ void Diagnostics::sort(const SourceManager& sources) {
   auto same = [](const Diagnostic& a, const Diagnostic& b) {
     return a.kind == b.kind && a.range == b.range && a.message == b.message && a.address == b.address;
   };
+  // Backwards, so that the first of the repetitions gets the environments of all.
+  for (size_t i = list_.size(); i-- > 1;)
+    if (std::vector<std::string>& kept = list_[i - 1].environments; same(list_[i - 1], list_[i]))
+      kept.insert(kept.end(), list_[i].environments.begin(), list_[i].environments.end());
   list_.erase(std::unique(list_.begin(), list_.end(), same), list_.end());
   recount();
 }

@@ -12,6 +12,7 @@
 #include "frontend/terraform/load/disk_cache.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/syntax_cache.h"
+#include "ir/base/path.h"
 #include "ir/diagnostics/cue_load.h"
 #include "tools/driver/check/committed_values.h"
 #include "tools/driver/check/finding_builder.h"
@@ -161,7 +162,7 @@ class CheckRun {
     }
     candidate.unknown_providers = providers_without_schema(*root);
     candidate.summary.library = root->library;
-    candidate.findings = findings_of(*root->compilation);
+    candidate.findings = findings_of(*root);
     if (candidates_.size() > 1) candidate.own_files = own_files_of(*root->compilation);
     if (request_.filter) request_.filter(*root, candidate.findings);
     if (request_.visit) request_.visit(*root);
@@ -207,7 +208,10 @@ class CheckRun {
     return out;
   }
 
-  std::vector<Finding> findings_of(const Compilation& compilation) {
+  std::vector<Finding> findings_of(const CheckedRoot& root) {
+    const Compilation& compilation = *root.compilation;
+    const std::string real_root = disk_.resolve(root.directory).real;
+    const std::string directory = real_root.empty() ? clean_path(root.directory) : paths_.of(real_root);
     const auto path_of = [&](std::string_view name) {
       return load::join_path(compilation.prefix.empty() ? "." : compilation.prefix, name);
     };
@@ -223,6 +227,7 @@ class CheckRun {
       // The syntax of a file is known only by the name of the link, so add_missing_excerpts() could not mask it.
       const bool deferred = request_.excerpts == Excerpts::FirstLine && is_bulk_warning(diagnostic.kind) && !linked;
       Finding& finding = out.emplace_back(builder.make(diagnostic, deferred ? Excerpts::None : request_.excerpts));
+      add_roots(finding.roots, {{directory, diagnostic.environments}});
       if (linked) note_linked_file(finding, path);
     }
     return out;
@@ -254,7 +259,7 @@ class CheckRun {
       std::unique_ptr<CheckedRoot> reader = states.check_reader(i, request_.root.environment);
       if (reader == nullptr) continue;
       for (std::string& key : std::exchange(reader->suppressed, {})) suppressed.insert(std::move(key));
-      std::vector<Finding> found = findings_of(*reader->compilation);
+      std::vector<Finding> found = findings_of(*reader);
       if (request_.filter) request_.filter(*reader, found);
       std::vector<Finding>& all = i < roots.size() ? roots[i]->findings : of_units;
       std::ranges::move(found, std::back_inserter(all));
@@ -268,7 +273,7 @@ class CheckRun {
     for (const std::string& file : find_terragrunt_files(request_.roots.hcl_files)) {
       const std::unique_ptr<CheckedRoot> checked = check_terragrunt_file(file, request_.root.environment);
       if (checked == nullptr) continue;
-      std::vector<Finding> found = findings_of(*checked->compilation);
+      std::vector<Finding> found = findings_of(*checked);
       if (request_.filter) request_.filter(*checked, found);
       std::ranges::move(found, std::back_inserter(out));
     }

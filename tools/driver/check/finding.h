@@ -1,6 +1,7 @@
 // A diagnostic that is independent of its compilation, so that `check` can release each root before it reports.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -55,6 +56,12 @@ enum class Excerpts : uint8_t {
   Lines,      // as in the JSON output of Terraform
 };
 
+struct FindingRoot {
+  std::string directory;
+  std::vector<std::string> environments;  // empty: the finding does not depend on one
+  bool operator==(const FindingRoot&) const = default;
+};
+
 // Stays the same when lines move (fingerprint.h).
 struct FindingIdentity {
   std::string directory;  // the real path of the file's directory, or of the root if there is no location
@@ -79,9 +86,20 @@ struct Finding {
   std::vector<FindingRemark> trace;
   std::vector<FindingEdit> fixes;  // applied together
   std::optional<FindingExcerpt> excerpt;
-  FindingIdentity identity;  // empty unless identify_findings() was called
+  std::vector<FindingRoot> roots;  // that it was found in
+  FindingIdentity identity;        // empty unless identify_findings() was called
   bool operator==(const Finding&) const = default;
 };
+
+// Adds those that `roots` lacks, and their environments.
+inline void add_roots(std::vector<FindingRoot>& roots, const std::vector<FindingRoot>& others) {
+  for (const FindingRoot& other : others) {
+    auto known = std::ranges::find(roots, other.directory, &FindingRoot::directory);
+    if (known == roots.end()) known = roots.insert(known, {other.directory, {}});
+    for (const std::string& name : other.environments)
+      if (std::ranges::count(known->environments, name) == 0) known->environments.push_back(name);
+  }
+}
 
 // The order of reports: by class. Within a class, a secret with a fix comes first, and an unused declaration last.
 inline std::pair<FindingClass, int> report_order(const Finding& finding) {

@@ -73,6 +73,19 @@ FixSafety fix_safety(DiagnosticKind kind) {
   return kind.has(diag::kFixById) ? FixSafety::ById : FixSafety::Suggestion;
 }
 
+std::string_view fix_safety_name(DiagnosticKind kind) {
+  const FixSafety safety = fix_safety(kind);
+  return safety == FixSafety::Safe ? "safe" : safety == FixSafety::ById ? "unsafe" : "suggestion";
+}
+
+std::string fix_description(const Finding& finding) {
+  std::string text;
+  for (const FindingEdit& edit : finding.fixes)
+    if (const std::string_view summary = fix_summary(edit); text.find(summary) == std::string::npos)
+      text.append(text.empty() ? "" : "; ").append(summary);
+  return text;
+}
+
 std::string_view fix_summary(const FindingEdit& edit) {
   return std::string_view(edit.description).substr(0, edit.description.find('\n'));
 }

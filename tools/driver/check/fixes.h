@@ -23,6 +23,11 @@ enum class FixSafety : uint8_t {
 };
 
 FixSafety fix_safety(DiagnosticKind kind);
+// For programs: `safe`, `unsafe` or `suggestion`.
+std::string_view fix_safety_name(DiagnosticKind kind);
+
+// What all edits of a finding do together.
+std::string fix_description(const Finding& finding);
 
 // What an edit does. Further lines of its description are caveats.
 std::string_view fix_summary(const FindingEdit& edit);

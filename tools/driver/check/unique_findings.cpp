@@ -63,15 +63,17 @@ void UniqueFindings::add(Finding finding, const std::string& root) {
   const auto [at, added] = index_.try_emplace(finding_identity(finding, root), findings_.size());
   if (finding.kind.has(diag::kUnused) || finding.kind == diag::UndeclaredVariableValue.kind)
     reporters_[at->second].insert(root);
-  if (added)
-    findings_.push_back(std::move(finding));
-  else if (is_stored_secret(finding.kind))
-    merge_stored_secrets(findings_[at->second], std::move(finding));
+  if (added) return findings_.push_back(std::move(finding));
+  Finding& kept = findings_[at->second];
+  std::vector<FindingRoot> roots = std::move(kept.roots);
+  add_roots(roots, finding.roots);
+  if (is_stored_secret(finding.kind))
+    merge_stored_secrets(kept, std::move(finding));
   else if (finding.kind == diag::SecretFromOtherState.kind)
-    merge_secret_readers(findings_[at->second], finding);
-  else if (std::pair(finding.severity, finding.category) <
-           std::pair(findings_[at->second].severity, findings_[at->second].category))
-    findings_[at->second] = std::move(finding);
+    merge_secret_readers(kept, finding);
+  else if (std::pair(finding.severity, finding.category) < std::pair(kept.severity, kept.category))
+    kept = std::move(finding);
+  kept.roots = std::move(roots);
 }
 
 std::vector<Finding> UniqueFindings::take() {

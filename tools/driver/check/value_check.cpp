@@ -53,7 +53,7 @@ class ValueCheck {
       if (secrets_ != nullptr) set_secret_inputs(*secrets_, set.inputs, c_.sources);
       if (set.is_known && !set.has_errors) evaluate(set, rules);
     }
-    take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::inspect, this)), "");
+    take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::inspect, this)), nullptr);
     if (!complete_ || !offline_->is_complete()) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
     return {std::move(findings_), std::move(obstacles_)};
   }
@@ -70,18 +70,18 @@ class ValueCheck {
       inspect(instance);
     };
     const PartialEvaluation::Outcome outcome = evaluation_.with_values(root_inputs(set), set.workspace, visit);
-    take(outcome, set.description);
+    take(outcome, &set);
     if (is_only_for_rules()) return;
-    for (const Diagnostic& d : duplicates.all()) findings_.add(diag::SameUniqueName.kind, d, set.description);
+    for (const Diagnostic& d : duplicates.all()) findings_.add(diag::SameUniqueName.kind, d, &set);
     if (set.is_chosen && c_.facts) {
       Diagnostics unknown;
       passes::report_unknown_expansions(*c_.program, c_.facts->marks.modules, c_.schemas, set.values, unknown);
-      for (const Diagnostic& d : unknown.all()) findings_.add(d.kind, d, set.description);
+      for (const Diagnostic& d : unknown.all()) findings_.add(d.kind, d, &set);
     }
     if (!set.complete) return;
-    for (const Diagnostic& d : outcome.failures.all()) findings_.confirm(d, set.description);
+    for (const Diagnostic& d : outcome.failures.all()) findings_.confirm(d, &set);
     for (const Diagnostic& leak : leaks_with_inputs(c_, root_.directory, set.values))
-      findings_.confirm(leak, leak, set.description);
+      findings_.confirm(leak, leak, &set);
   }
 
   void inspect(const runtime::EvaluatedInstance& instance) {
@@ -89,7 +89,7 @@ class ValueCheck {
     if (providers_ != nullptr) instances_.push_back(instance);
   }
 
-  void take(const PartialEvaluation::Outcome& outcome, const std::string& values) {
+  void take(const PartialEvaluation::Outcome& outcome, const ValueSet* values) {
     for (const Diagnostic& d : offline_->take_findings()) findings_.add(diag::ApplyWouldFail.kind, d, values);
     if (is_only_for_rules()) return;
     complete_ = complete_ && outcome.complete;

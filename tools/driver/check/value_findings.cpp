@@ -19,8 +19,10 @@
 
 namespace pravo::driver {
 
-void ValueFindings::Entry::add(const std::string& set) {
-  if (!set.empty() && std::ranges::count(values, set) == 0) values.push_back(set);
+void ValueFindings::Entry::add(const ValueSet* set) {
+  if (set == nullptr || std::ranges::count(values, set->description) > 0) return;
+  values.push_back(set->description);
+  if (std::string name = set->name(); !name.empty()) environments.push_back(std::move(name));
 }
 
 std::string ValueFindings::Entry::circumstances() const {
@@ -60,7 +62,7 @@ ValueFindings::ValueFindings(Compilation& compilation)
   }
 }
 
-void ValueFindings::add(DiagnosticKind kind, const Diagnostic& failure, const std::string& values) {
+void ValueFindings::add(DiagnosticKind kind, const Diagnostic& failure, const ValueSet* values) {
   const SourceRange at = failure.range;
   // The passes report every such output, unless the module is no root.
   if (is_explained(at) || failure.kind == diag::SensitiveOutputValue.kind) return;
@@ -68,15 +70,15 @@ void ValueFindings::add(DiagnosticKind kind, const Diagnostic& failure, const st
   const std::string distinction = is_quirk(kind)                     ? failure.message
                                   : kind == diag::PlanWouldFail.kind ? ""
                                                                      : failure.subject;
-  entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure, {}}).first->second.add(values);
+  entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure}).first->second.add(values);
 }
 
-void ValueFindings::add_misspelling(const Diagnostic& mistake, const std::string& values) {
+void ValueFindings::add_misspelling(const Diagnostic& mistake, const ValueSet* values) {
   // Where the front end has found it, its finding points at the key.
   if (!misspellings_.contains(mistake.subject)) add(mistake.kind, mistake, values);
 }
 
-void ValueFindings::confirm(const Diagnostic& failure, const std::string& values) {
+void ValueFindings::confirm(const Diagnostic& failure, const ValueSet* values) {
   for (const Diagnostic& d : uncertain_) {
     // Unknown values spread marks, so that other failures prove no leak.
     if (is_same_place(d.range, failure.range) &&
@@ -85,8 +87,8 @@ void ValueFindings::confirm(const Diagnostic& failure, const std::string& values
   }
 }
 
-void ValueFindings::confirm(const Diagnostic& uncertain, const Diagnostic& failure, const std::string& values) {
-  confirmed_.try_emplace(diagnostic_key(uncertain), Entry{failure.kind, failure, {}}).first->second.add(values);
+void ValueFindings::confirm(const Diagnostic& uncertain, const Diagnostic& failure, const ValueSet* values) {
+  confirmed_.try_emplace(diagnostic_key(uncertain), Entry{failure.kind, failure}).first->second.add(values);
 }
 
 bool ValueFindings::has(DiagnosticKind kind) const {
@@ -116,7 +118,8 @@ void ValueFindings::reword(ValueFindings redacted) {
 }
 
 void ValueFindings::report() {
-  for (const auto& [key, entry] : confirmed_) c_.circumstances.confirmed[key] = {entry.circumstances(), {}};
+  for (const auto& [key, entry] : confirmed_)
+    c_.circumstances.confirmed[key] = {entry.circumstances(), entry.environments};
   for (auto& [place, entry] : entries_) {
     Diagnostic& d = entry.failure;
     // A build step may create the file before the plan.
@@ -124,6 +127,7 @@ void ValueFindings::report() {
     d.severity = Severity::Warning;
     d.cause = DiagnosticCause::Unspecified;
     d.message += fmt::format(" ({})", entry.circumstances());
+    d.environments = std::move(entry.environments);
     move_to_own_code(d);
     c_.diags.add(std::move(d));
   }

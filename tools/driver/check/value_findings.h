@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -16,12 +17,12 @@ class ValueFindings {
  public:
   explicit ValueFindings(Compilation& compilation);
 
-  // `values` is empty for a failure with any values.
-  void add(DiagnosticKind kind, const Diagnostic& failure, const std::string& values);
-  void add_misspelling(const Diagnostic& mistake, const std::string& values);
+  // `values` is null for a failure with any values.
+  void add(DiagnosticKind kind, const Diagnostic& failure, const ValueSet* values);
+  void add_misspelling(const Diagnostic& mistake, const ValueSet* values);
   // An uncertain error is certain for the values that fail at its place.
-  void confirm(const Diagnostic& failure, const std::string& values);
-  void confirm(const Diagnostic& uncertain, const Diagnostic& failure, const std::string& values);
+  void confirm(const Diagnostic& failure, const ValueSet* values);
+  void confirm(const Diagnostic& uncertain, const Diagnostic& failure, const ValueSet* values);
 
   bool empty() const { return entries_.empty() && confirmed_.empty(); }
   bool has(DiagnosticKind kind) const;
@@ -35,9 +36,10 @@ class ValueFindings {
   struct Entry {
     DiagnosticKind kind;
     Diagnostic failure;
-    std::vector<std::string> values;
+    std::vector<std::string> values{};  // the descriptions of the sets
+    std::vector<std::string> environments{};
 
-    void add(const std::string& set);
+    void add(const ValueSet* set);
     std::string circumstances() const;
     void withhold();
   };

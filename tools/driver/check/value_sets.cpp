@@ -143,13 +143,21 @@ bool is_selected_environment(const RootEnvironment& environment, const RootOptio
   return environment.is_guessed || environment.is_selected_by(options.only_environment);
 }
 
+void add_in_environment(Compilation& c, const ValueSet& set, Diagnostics found) {
+  found.revise([&](Diagnostic& d) {
+    if (!set.name().empty()) d.environments = {set.name()};
+    return true;
+  });
+  c.diags.append(std::move(found));
+}
+
 // An environment that is not selected only shows which values the others lack, so its faults are not reported.
 ValueSet read_set(Compilation& c, const RootOptions& options, const RootEnvironment& environment,
                   std::span<const SourceRange> ranges = {}) {
   ValueSet set = unread_set(environment);
   Diagnostics faults;
   std::optional<EnvironmentInputs> inputs = read_environment_inputs(c, options, environment, ranges, faults);
-  if (is_selected_environment(environment, options)) c.diags.append(std::move(faults));
+  if (is_selected_environment(environment, options)) add_in_environment(c, set, std::move(faults));
   if (!inputs) return set;
   set.inputs = std::move(inputs->values);
   set.values = values_or_unknowns(c, set.inputs, environment.is_guessed && lacks_plain_value(c, set.inputs));
@@ -330,12 +338,14 @@ void report_lacking_values(Compilation& c, const RootOptions& options, std::vect
         set.is_known = false;
         continue;
       }
-      auto warning = c.diags.emit(variable.range, diag::EnvironmentLacksValue, set.name(),
-                                  address_of(*c.program, NameKind::Variable, variable.name), setter->name());
+      Diagnostics lack;
+      auto warning = lack.emit(variable.range, diag::EnvironmentLacksValue, set.name(),
+                               address_of(*c.program, NameKind::Variable, variable.name), setter->name());
       if (set.is_guessed())
         warning.note({}, "the environment is guessed from " + set.description);
       else
         warning.note(set.environment->header, "the environment is declared here");
+      add_in_environment(c, set, std::move(lack));
     }
   }
   if (!elsewhere.empty())

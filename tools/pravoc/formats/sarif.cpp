@@ -159,6 +159,19 @@ class SarifWriter {
     write_related_locations(finding.notes);
     if (!finding.trace.empty()) array("codeFlows", [&] { object([&] { write_code_flow(finding.trace); }); });
     if (!finding.fixes.empty()) array("fixes", [&] { object([&] { write_fix(finding); }); });
+    object("properties", [&] {
+      json_.member("class", class_name(finding.category));
+      array("roots", [&] {
+        for (const driver::FindingRoot& root : finding.roots) object([&] { write_root(root); });
+      });
+    });
+  }
+
+  void write_root(const driver::FindingRoot& root) {
+    json_.member("directory", paths_.of(root.directory));
+    array("environments", [&] {
+      for (const std::string& name : root.environments) json_.text(name);
+    });
   }
 
   // GitHub rejects a result without a location, so such a finding is placed at its root's directory.
@@ -203,14 +216,11 @@ class SarifWriter {
   // The edits of a finding are one fix, with one change for each file.
   void write_fix(const driver::Finding& finding) {
     std::map<std::string, std::vector<const driver::FindingEdit*>> files;
-    std::string description;
-    for (const driver::FindingEdit& edit : finding.fixes) {
-      files[paths_.of(edit.location.path)].push_back(&edit);
-      if (const std::string_view summary = driver::fix_summary(edit); description.find(summary) == std::string::npos)
-        description += fmt::format("{}{}", description.empty() ? "" : "; ", summary);
-    }
+    for (const driver::FindingEdit& edit : finding.fixes) files[paths_.of(edit.location.path)].push_back(&edit);
+    std::string description = driver::fix_description(finding);
     for (const std::string_view caveat : driver::fix_caveats(finding)) description += fmt::format("\n{}", caveat);
     text_object("description", sarif_message_text(description));
+    object("properties", [&] { json_.member("safety", driver::fix_safety_name(finding.kind)); });
     array("artifactChanges", [&] {
       for (auto& file : files) object([&] { write_change(file.first, file.second); });
     });

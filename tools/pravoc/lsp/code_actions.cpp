@@ -140,9 +140,12 @@ Json quick_fixes(Locator& locator, Languages& languages, const std::string& path
                   {"edit", locator.workspace_edit(edits)}};
     };
     // An editor applies a preferred action without showing it.
-    if (!finding.fixes.empty())
-      add_action(fixes, action(fix_title(finding), edits_of_fix(finding),
-                               driver::fix_safety(finding.kind) == driver::FixSafety::Safe));
+    if (!finding.fixes.empty()) {
+      Json fix = action(fix_title(finding), edits_of_fix(finding),
+                        driver::fix_safety(finding.kind) == driver::FixSafety::Safe);
+      fix["data"] = {{"safety", driver::fix_safety_name(finding.kind)}};
+      add_action(fixes, std::move(fix));
+    }
     if (const auto fix = language_fixes < kMaxLanguageFixes ? language_fix(languages, path, finding) : std::nullopt) {
       ++language_fixes;
       add_action(fixes, action(fix->title, fix->edits, false));

@@ -38,6 +38,10 @@ Json diagnostic_json(Locator& locator, const std::string& path, const driver::Fi
   if (locator.client().links_diagnostics)
     if (const std::optional<std::string>& uri = explanation_uri(id)) out["codeDescription"] = {{"href", *uri}};
   if (!related.empty()) out["relatedInformation"] = std::move(related);
+  Json roots = Json::array();
+  for (const driver::FindingRoot& root : finding.roots)
+    roots.push_back({{"directory", root.directory}, {"environments", root.environments}});
+  out["data"] = {{"class", class_name(finding.category)}, {"roots", std::move(roots)}};
   constexpr int kUnnecessary = 1;
   if (id.starts_with("unused-")) out["tags"] = Json::array({kUnnecessary});
   return out;

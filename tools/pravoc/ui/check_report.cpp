@@ -216,8 +216,9 @@ void CheckReport::write_json(const driver::CheckResult& result) const {
            {"valid", errors == 0},
            {"error_count", errors},
            {"warning_count", result.count(Severity::Warning)},
+           {"note_count", result.count(Severity::Note)},
            {"diagnostics", Json::array()}};
-  for (const driver::Finding& finding : result.findings) out["diagnostics"].push_back(finding_to_json(finding));
+  for (const driver::Finding& finding : result.findings) out["diagnostics"].push_back(check_finding_to_json(finding));
   for (const driver::RootSummary& root : result.roots) {
     const auto proof = proofs_.find(root.directory);
     if (proof == proofs_.end()) continue;

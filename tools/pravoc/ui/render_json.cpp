@@ -2,6 +2,7 @@
 #include "tools/pravoc/ui/render_text.h"
 
 #include "ir/diagnostics/testing.h"
+#include "tools/driver/check/fixes.h"
 #include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/ui/terraform_layout.h"
 
@@ -30,20 +31,6 @@ Json location_to_json(const driver::FindingLocation& location) {
   return Json{{"filename", location.path},
               {"start", position_to_json(location.begin)},
               {"end", position_to_json(location.end)}};
-}
-
-}  // namespace
-
-Json range_to_json(const JsonContext& context, SourceRange range) {
-  return location_to_json(context.findings.locate(range));
-}
-
-Json diagnostic_to_json(const JsonContext& context, const Diagnostic& diagnostic) {
-  driver::Finding finding = context.findings.make(diagnostic, driver::Excerpts::Lines);
-  // The stream of a test run gives its assertions their summary under any name.
-  if (stands_in_for() != Dialect::NotChosen && diagnostic.kind != diag::AssertionFailed.kind)
-    finding = with_terraform_summary(std::move(finding), diagnostic);
-  return finding_to_json(finding);
 }
 
 Json finding_to_json(const driver::Finding& d) {
@@ -77,6 +64,37 @@ Json finding_to_json(const driver::Finding& d) {
   out["notes"] = std::move(notes);
   out["trace"] = std::move(trace);
   out["fixes"] = std::move(fixes);
+  return out;
+}
+
+}  // namespace
+
+Json range_to_json(const JsonContext& context, SourceRange range) {
+  return location_to_json(context.findings.locate(range));
+}
+
+Json diagnostic_to_json(const JsonContext& context, const Diagnostic& diagnostic) {
+  driver::Finding finding = context.findings.make(diagnostic, driver::Excerpts::Lines);
+  // The stream of a test run gives its assertions their summary under any name.
+  if (stands_in_for() != Dialect::NotChosen && diagnostic.kind != diag::AssertionFailed.kind)
+    finding = with_terraform_summary(std::move(finding), diagnostic);
+  return finding_to_json(finding);
+}
+
+Json check_finding_to_json(const driver::Finding& finding) {
+  Json out = finding_to_json(finding);
+  out["class"] = class_name(finding.category);
+  Json& roots = out["roots"] = Json::array();
+  for (const driver::FindingRoot& root : finding.roots)
+    roots.push_back({{"directory", root.directory}, {"environments", root.environments}});
+  if (finding.fixes.empty()) return out;
+  Json edits = Json::array();
+  for (const driver::FindingEdit& edit : finding.fixes)
+    edits.push_back({{"range", location_to_json(edit.location)}, {"replacement", edit.replacement}});
+  out["fix"] = {{"description", driver::fix_description(finding)},
+                {"safety", driver::fix_safety_name(finding.kind)},
+                {"caveats", driver::fix_caveats(finding)},
+                {"edits", std::move(edits)}};
   return out;
 }
 

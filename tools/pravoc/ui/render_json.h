@@ -23,6 +23,7 @@ struct JsonContext {
 
 nlohmann::ordered_json range_to_json(const JsonContext& context, SourceRange range);
 nlohmann::ordered_json diagnostic_to_json(const JsonContext& context, const Diagnostic& diagnostic);
-nlohmann::ordered_json finding_to_json(const driver::Finding& finding);
+// With the members that only `check` has (docs/reference/check.schema.json).
+nlohmann::ordered_json check_finding_to_json(const driver::Finding& finding);
 
 }  // namespace pravo::cli

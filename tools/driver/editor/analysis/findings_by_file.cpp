@@ -19,6 +19,7 @@ RootFindings::RootFindings(const Compilation& compilation, std::string root, Doc
 
 Finding RootFindings::make(const Diagnostic& diagnostic) {
   Finding finding = builder_.make(diagnostic);
+  add_roots(finding.roots, {{root_, diagnostic.environments}});
   if (!diagnostic.range.valid()) return finding;
   const std::string path = load::join_path(root_, sources_.name(diagnostic.range.file));
   const std::string name = path.substr(path.rfind('/') + 1);

@@ -238,7 +238,10 @@ class Workspace::State {
       if (analyses.size() > 1 && analysis.has_own_file(resolved)) unique.add_reader(resolved, target.root);
     }
     std::vector<Finding> out = unique.take();
-    for (Finding& finding : out) use_editor_paths(finding);
+    for (Finding& finding : out) {
+      use_editor_paths(finding);
+      for (FindingRoot& root : finding.roots) root.directory = editor_path(root.directory);
+    }
     return out;
   }
 
