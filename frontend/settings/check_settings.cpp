@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/plan_settings.h"
@@ -78,6 +79,14 @@ void read_severity_map(load::FileContext& context, load::Expr map, CheckSettings
   }
 }
 
+void read_gate(load::FileContext& context, load::Expr value, CheckSettings& out) {
+  const std::optional<std::string> name = load::constant_string(context.sources, value, context.diags);
+  if (name) out.fail_on = find_class(*name);
+  if (name && !out.fail_on)
+    context.diags.emit(value.range(), diag::InvalidCheckSetting,
+                       fmt::format(R"(`fail_on` must be one of "{}")", fmt::join(kFindingClassNames, R"(", ")")));
+}
+
 void read_environment_block(load::FileContext& context, const load::RawBlock& raw, CheckSettings& out) {
   Diagnostics& diags = context.diags;
   EnvironmentSetting environment{std::string(context.names.text(raw.labels[0].id)), {}, {}, raw.header};
@@ -149,6 +158,7 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
     if (const load::Expr flag = content.value("conventions"))
       out.conventions = load::constant_bool(sources, flag, diags);
     if (const load::Expr list = content.value("exclude")) read_exclude_patterns(context, list, out);
+    if (const load::Expr name = content.value("fail_on")) read_gate(context, name, out);
     if (const load::Expr map = content.value("severity")) read_severity_map(context, map, out);
     for (const load::RawBlock& block : content.blocks) read_environment_block(context, block, out);
   }

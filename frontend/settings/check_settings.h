@@ -1,4 +1,4 @@
-// The `check` block of `pravoc.hcl`: severities, excluded paths, optional rules and environments.
+// The `check` block of `pravoc.hcl`: severities, excluded paths, the gate, optional rules and environments.
 #pragma once
 
 #include <map>
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "ir/base/names.h"
-#include "ir/diagnostics/diagnostics.h"
+#include "ir/diagnostics/finding_class.h"
 
 namespace pravo::settings {
 
@@ -24,6 +24,7 @@ struct CheckSettings {
   std::map<std::string, std::optional<Severity>, std::less<>> severities;  // by id; nothing: "off"
   std::vector<std::string> exclude;
   std::optional<bool> conventions;
+  std::optional<FindingClass> fail_on;
   std::vector<EnvironmentSetting> environments;
   std::vector<std::pair<std::string, SourceRange>> root_patterns;  // the labels of its `roots` blocks
   // The other settings of the file, which apply only to a root in the same directory.

@@ -43,7 +43,7 @@ constexpr ArgumentRow kSettingsArguments[] = {{"accept_version"},  {"dialect"}, 
                                               {"external_states"}, {"public_names"}, {"secret_names"},
                                               {"workspace_tag"}};
 constexpr ArgumentRow kBudgetArguments[] = {{"interval", kRequired}, {"timeout"}};
-constexpr ArgumentRow kCheckSettingsArguments[] = {{"conventions"}, {"exclude"}, {"severity"}};
+constexpr ArgumentRow kCheckSettingsArguments[] = {{"conventions"}, {"exclude"}, {"fail_on"}, {"severity"}};
 constexpr ArgumentRow kDriftArguments[] = {{"exclude"}};
 constexpr ArgumentRow kEnvironmentArguments[] = {{"var_files"}, {"workspace"}};
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};

@@ -43,6 +43,7 @@ struct CheckResult {
   std::set<std::string> unknown_providers;  // addresses of those without a schema
   size_t suppressed = 0;                    // by comments, settings and a baseline; the caller adds those of the roots
   std::set<std::string> unlinked;           // real directories with reads of a state that no checked root writes
+  std::set<FindingClass> gates;             // that apply to any root; see set_gates()
 
   size_t count(Severity severity) const;
 };

@@ -86,8 +86,9 @@ struct Finding {
   std::vector<FindingRemark> trace;
   std::vector<FindingEdit> fixes;  // applied together
   std::optional<FindingExcerpt> excerpt;
-  std::vector<FindingRoot> roots;  // that it was found in
-  FindingIdentity identity;        // empty unless identify_findings() was called
+  std::vector<FindingRoot> roots;    // that it was found in
+  std::optional<FindingClass> gate;  // the last class for which `check` fails here, if one is chosen (gate.h)
+  FindingIdentity identity;          // empty unless identify_findings() was called
   bool operator==(const Finding&) const = default;
 };
 
@@ -106,6 +107,8 @@ inline std::pair<FindingClass, int> report_order(const Finding& finding) {
   if (finding.category == FindingClass::Secret) return {finding.category, finding.fixes.empty() ? 1 : 0};
   return {finding.category, finding.category == FindingClass::Advice && finding.kind.has(diag::kUnused) ? 1 : 0};
 }
+
+inline bool fails_gate(const Finding& finding) { return finding.gate && finding.category <= *finding.gate; }
 
 // Text and the editor list such a note only on request.
 inline bool lacks_remedy(const Finding& finding) {

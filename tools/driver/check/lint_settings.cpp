@@ -48,6 +48,12 @@ std::optional<Severity> LintSettings::severity(const std::string& directory, std
   return otherwise;
 }
 
+std::optional<FindingClass> LintSettings::fail_on(const std::string& directory) {
+  for (const Level* level = &level_of(directory); level != nullptr; level = level->parent)
+    if (level->settings.fail_on) return level->settings.fail_on;
+  return std::nullopt;
+}
+
 bool LintSettings::is_enabled(const std::string& directory, std::string_view id, std::string_view tflint_rule) {
   std::optional<bool> conventions;
   std::optional<bool> in_tflint;

@@ -25,6 +25,8 @@ class LintSettings {
   bool is_excluded(const std::string& directory, const std::string& name);
   // By the nearest setting for the id; `otherwise` if there is none. Nothing: "off".
   std::optional<Severity> severity(const std::string& directory, std::string_view id, Severity otherwise);
+  // By the nearest setting; nothing if there is none.
+  std::optional<FindingClass> fail_on(const std::string& directory);
   // Whether a rule that is off by default applies: by the nearest severity for its id, else by the nearest
   // `conventions`, else by the nearest `.tflint.hcl`.
   bool is_enabled(const std::string& directory, std::string_view id, std::string_view tflint_rule);

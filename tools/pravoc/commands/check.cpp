@@ -1,4 +1,5 @@
 // `pravoc check [DIR...]`: everything that can be known without a provider, marks first.
+#include <algorithm>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -17,6 +18,7 @@
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/check_run.h"
 #include "tools/driver/check/find_roots.h"
+#include "tools/driver/check/gate.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/pravoc/formats/check_output.h"
 #include "tools/pravoc/options/arguments.h"
@@ -37,9 +39,8 @@ struct CheckFlags {
   CheckOutputFlags output;
   FixFlags fix;
   bool json = false;
-  bool compact = false;
-  bool all = false;
-  bool strict = false;
+  Listing listing;
+  std::string fail_on;
   bool no_tests = false;
   std::vector<std::string> schema_files;
 };
@@ -91,16 +92,10 @@ std::optional<driver::CheckRequest> make_check_request(const CheckFlags& flags, 
       return std::nullopt;
     }
   request.root.shares_tags = request.roots.from_pattern || request.roots.directories.size() > 1;
-  request.excerpts = flags.json      ? driver::Excerpts::Lines
-                     : flags.compact ? driver::Excerpts::None
-                                     : driver::Excerpts::FirstLine;
+  request.excerpts = flags.json              ? driver::Excerpts::Lines
+                     : flags.listing.compact ? driver::Excerpts::None
+                                             : driver::Excerpts::FirstLine;
   return request;
-}
-
-Listing check_listing(const CheckFlags& flags) {
-  if (flags.compact) return Listing::Compact;
-  // With -strict, each warning is a reason for the failure.
-  return flags.all || flags.strict ? Listing::Full : Listing::Summarised;
 }
 
 void run_check(const CheckFlags& flags, Session& session) {
@@ -120,15 +115,15 @@ void run_check(const CheckFlags& flags, Session& session) {
   for (driver::Finding& finding : result.findings)
     if (finding.kind == diag::NoConfiguration.kind) finding.help += "; `DIR/...` checks the directories below DIR";
   output.suppress(result);
-
-  if (result.count(Severity::Error) > 0 || (flags.strict && result.count(Severity::Warning) > 0))
+  driver::set_gates(result, find_class(flags.fail_on));
+  if (std::ranges::any_of(result.findings, [&](const driver::Finding& one) { return flags.listing.fails(one); }))
     session.exit_code = kError;
   if (flags.json) return report.write_json(result);
   if (output.is_for_ci()) {
-    output.write_for_ci(result);
+    output.write_for_ci(result, flags.listing);
     return report.write_summary_as_log(result, std::chrono::steady_clock::now() - start);
   }
-  report.write_text(result, check_listing(flags), std::chrono::steady_clock::now() - start);
+  report.write_text(result, flags.listing, std::chrono::steady_clock::now() - start);
 }
 
 }  // namespace
@@ -141,7 +136,9 @@ void add_check_command(CLI::App& app, Session& session) {
   command->add_option(
       "DIR", options->directories,
       "Directories to check (default: the current directory); DIR/... selects every root module in and below DIR");
-  command->add_flag("--json", options->json, "Print the result in the format of `terraform validate -json`")
+  command
+      ->add_flag("--json", options->json,
+                 "Print the result as JSON, in an extension of the format of `terraform validate -json`")
       ->group(kOutputOptions);
   auto* format = command->add_option("--format", options->output.format, "Output format (default: text)")
                      ->check(CLI::IsMember({"text", "json", "sarif", "github", "junit"}))
@@ -165,9 +162,9 @@ void add_check_command(CLI::App& app, Session& session) {
       ->allow_extra_args(false)
       ->group(kFixOptions);
   command->add_flag("--diff", options->fix.diff, "Print what -fix would change, and write nothing")->group(kFixOptions);
-  command->add_flag("--compact", options->compact, "Print one line per diagnostic, for editors and scripts")
+  command->add_flag("--compact", options->listing.compact, "Print one line per diagnostic, for editors and scripts")
       ->group(kOutputOptions);
-  command->add_flag("--all", options->all, "List every finding; by default, frequent minor warnings are only counted")
+  command->add_flag("--all", options->listing.all, "List every finding; by default, minor ones may only be counted")
       ->group(kOutputOptions);
   command
       ->add_flag("--as-module", options->root.as_module,
@@ -181,7 +178,14 @@ void add_check_command(CLI::App& app, Session& session) {
       ->add_flag("--providers", options->root.ask_providers,
                  "Let the installed providers validate each instance; needs `init`, but no credentials")
       ->group(kMainOptions);
-  command->add_flag("--strict", options->strict, "Exit with an error if there are warnings")->group(kMainOptions);
+  command
+      ->add_option("--fail-on", options->fail_on,
+                   "Exit with an error if a finding has this class or an earlier one, and list only those findings")
+      ->check(CLI::IsMember(std::vector<std::string>(kFindingClassNames.begin(), kFindingClassNames.end())))
+      ->type_name("CLASS")
+      ->group(kMainOptions);
+  command->add_flag("--strict", options->listing.strict, "Exit with an error if there are warnings")
+      ->group(kMainOptions);
   command
       ->add_option("--schemas", options->schema_files,
                    "Read provider schemas from this output file of `providers schema -json`; may be repeated")

@@ -78,10 +78,11 @@ void CheckOutput::suppress(driver::CheckResult& result) {
   result.suppressed += baseline_->suppress(result.findings);
 }
 
-void CheckOutput::write_for_ci(const driver::CheckResult& result) const {
+void CheckOutput::write_for_ci(const driver::CheckResult& result, Listing listing) const {
   RepositoryPaths paths(first_argument_);
-  const auto render = flags_.format == "sarif" ? render_sarif : flags_.format == "junit" ? render_junit : render_github;
-  session_.out().write(render(result.findings, paths));
+  session_.out().write(flags_.format == "sarif"   ? render_sarif(result.findings, paths)
+                       : flags_.format == "junit" ? render_junit(result.findings, listing, paths)
+                                                  : render_github(result.findings, listing, paths));
   if (const std::string overflow = sarif_overflow(result.findings.size());
       flags_.format == "sarif" && !overflow.empty())
     session_.err().write(fmt::format("warning: {}\n", overflow));

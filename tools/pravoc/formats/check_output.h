@@ -10,6 +10,7 @@
 #include "tools/driver/check/baseline.h"
 #include "tools/driver/check/check_run.h"
 #include "tools/pravoc/terminal/session.h"
+#include "tools/pravoc/ui/check_listing.h"
 
 namespace pravo::cli {
 
@@ -34,7 +35,7 @@ class CheckOutput {
   }
 
   bool is_for_ci() const { return flags_.format != "text" && flags_.format != "json"; }
-  void write_for_ci(const driver::CheckResult& result) const;
+  void write_for_ci(const driver::CheckResult& result, Listing listing) const;
 
  private:
   const CheckOutputFlags& flags_;

@@ -38,10 +38,11 @@ std::string workflow_command(const driver::Finding& finding, RepositoryPaths& pa
 
 }  // namespace
 
-std::string render_github(const std::vector<driver::Finding>& findings, RepositoryPaths& paths) {
+std::string render_github(const std::vector<driver::Finding>& findings, Listing listing, RepositoryPaths& paths) {
   // GitHub shows only the first annotations of a step, so the important ones come first.
   std::string out;
-  for (const size_t i : rank_findings(findings)) out += workflow_command(findings[i], paths);
+  for (const size_t i : rank_findings(findings))
+    if (!listing.is_gated_out(findings[i])) out += workflow_command(findings[i], paths);
   return out;
 }
 

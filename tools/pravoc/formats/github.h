@@ -5,9 +5,10 @@
 #include <vector>
 
 #include "tools/pravoc/formats/ci_report.h"
+#include "tools/pravoc/ui/check_listing.h"
 
 namespace pravo::cli {
 
-std::string render_github(const std::vector<driver::Finding>& findings, RepositoryPaths& paths);
+std::string render_github(const std::vector<driver::Finding>& findings, Listing listing, RepositoryPaths& paths);
 
 }  // namespace pravo::cli

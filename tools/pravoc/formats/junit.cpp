@@ -34,7 +34,7 @@ struct JunitSuite {
 };
 
 // CI systems follow a test by its name, so the name has no line number, and they merge tests of one name.
-void add_junit_case(const driver::Finding& finding, RepositoryPaths& paths, JunitSuite& suite) {
+void add_junit_case(const driver::Finding& finding, Listing listing, RepositoryPaths& paths, JunitSuite& suite) {
   const std::string& path = paths.of(finding);
   std::string name(diagnostic_id(finding.kind));
   if (!finding.identity.anchor.empty()) name += " in " + finding.identity.anchor;
@@ -46,7 +46,7 @@ void add_junit_case(const driver::Finding& finding, RepositoryPaths& paths, Juni
     details = fmt::format("{}:{}:{}: {}", runtime::visible_line(path), at.begin.line, at.begin.column, details);
   }
   ++suite.tests;
-  if (finding.severity == Severity::Note) {
+  if (finding.gate ? !listing.fails(finding) : finding.severity == Severity::Note) {
     suite.cases += fmt::format(">\n      <system-out>{}</system-out>\n", escape_junit_text(details));
   } else {
     ++suite.failures;
@@ -59,9 +59,9 @@ void add_junit_case(const driver::Finding& finding, RepositoryPaths& paths, Juni
 
 }  // namespace
 
-std::string render_junit(const std::vector<driver::Finding>& findings, RepositoryPaths& paths) {
+std::string render_junit(const std::vector<driver::Finding>& findings, Listing listing, RepositoryPaths& paths) {
   std::map<std::string, JunitSuite> suites;
-  for (const driver::Finding& finding : findings) add_junit_case(finding, paths, suites[paths.of(finding)]);
+  for (const driver::Finding& finding : findings) add_junit_case(finding, listing, paths, suites[paths.of(finding)]);
   // Jenkins rejects a report without tests.
   if (suites.empty()) suites["pravoc"] = {"    <testcase name=\"check\" classname=\"pravoc\"/>\n", {}, 1, 0};
   std::string body;

@@ -6,11 +6,12 @@
 #include <vector>
 
 #include "tools/pravoc/formats/ci_report.h"
+#include "tools/pravoc/ui/check_listing.h"
 
 namespace pravo::cli {
 
 // The findings need their identity.
-std::string render_junit(const std::vector<driver::Finding>& findings, RepositoryPaths& paths);
+std::string render_junit(const std::vector<driver::Finding>& findings, Listing listing, RepositoryPaths& paths);
 
 // `text` is printable.
 std::string escape_junit_text(std::string_view text);

@@ -1,8 +1,6 @@
 #include "tools/pravoc/ui/check_report.h"
 
 #include <algorithm>
-#include <set>
-#include <span>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -13,7 +11,6 @@
 #include "ir/diagnostics/index.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/schema/builtin_schemas.h"
-#include "tools/driver/check/finding_builder.h"
 #include "tools/pravoc/ui/proof.h"
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"
@@ -22,108 +19,9 @@ namespace pravo::cli {
 
 namespace {
 
-std::string plural(size_t count, std::string_view noun) {
-  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
-
 // Source text may be invalid UTF-8, which JSON cannot carry.
 std::string dump_check_json(const nlohmann::ordered_json& json) {
   return json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
-}
-
-using FindingsByKind = std::map<DiagnosticKind, std::vector<const driver::Finding*>>;
-
-// The kinds of minor findings that are too many to list, or about which nothing can be done in the source.
-FindingsByKind frequent_findings(const std::vector<driver::Finding>& findings) {
-  constexpr size_t kMostListed = 10;
-  FindingsByKind out;
-  for (const driver::Finding& finding : findings)
-    if (finding.category >= FindingClass::Advice) out[finding.kind].push_back(&finding);
-  std::erase_if(out, [](const FindingsByKind::value_type& kind) {
-    return kind.second.size() <= kMostListed && !driver::lacks_remedy(*kind.second.front());
-  });
-  return out;
-}
-
-std::string frequent_findings_text(const FindingsByKind& frequent, const Terminal& terminal) {
-  if (frequent.empty()) return {};
-  std::vector<const std::vector<const driver::Finding*>*> kinds;
-  size_t id_width = 0;
-  for (const auto& [kind, findings] : frequent) {
-    kinds.push_back(&findings);
-    id_width = std::max(id_width, diagnostic_id(kind).size());
-  }
-  std::stable_sort(kinds.begin(), kinds.end(), [](const auto* a, const auto* b) { return a->size() > b->size(); });
-  std::string out = terminal.paint(Style::Bold, "Counted, not listed above (`-all` lists them):") + "\n";
-  for (const auto* findings : kinds) {
-    std::set<std::string_view> files;
-    for (const driver::Finding* finding : *findings) files.insert(finding->location.path);
-    const driver::Finding& first = *findings->front();
-    out += fmt::format("{:>7}  {:<{}}", findings->size(), diagnostic_id(first.kind), id_width);
-    if (!first.location.path.empty())
-      out += fmt::format("  in {}, first at {}", plural(files.size(), "file"), place_text(first.location));
-    out += '\n';
-  }
-  return out + "\n";
-}
-
-// One missing declaration is an error at each of its uses. Each leak has a path of its own.
-void merge_repeated_errors(std::vector<driver::Finding>& findings) {
-  constexpr size_t kMostRepeated = 3;
-  std::map<std::pair<DiagnosticKind, std::string>, std::vector<size_t>> groups;
-  for (size_t i = 0; i < findings.size(); ++i)
-    if (findings[i].severity == Severity::Error && findings[i].trace.empty() && !findings[i].location.path.empty())
-      groups[{findings[i].kind, findings[i].message}].push_back(i);
-  std::vector<bool> dropped(findings.size());
-  for (const auto& [key, group] : groups) {
-    if (group.size() <= kMostRepeated) continue;
-    std::vector<std::string> places;
-    for (const size_t i : std::span(group).subspan(1)) {
-      places.push_back(place_text(findings[i].location));
-      dropped[i] = true;
-    }
-    findings[group.front()].notes.push_back(
-        {{}, fmt::format("the same error occurs {} more times: {}", places.size(), fmt::join(places, ", "))});
-  }
-  std::vector<driver::Finding> kept;
-  for (size_t i = 0; i < findings.size(); ++i)
-    if (!dropped[i]) kept.push_back(std::move(findings[i]));
-  findings = std::move(kept);
-}
-
-// A repository may store hundreds of secrets, all with the same advice. Beyond the first few, each gets one line.
-std::string take_further_secrets(std::vector<driver::Finding*>& order, const Terminal& terminal) {
-  constexpr size_t kAlwaysInFull = 5;
-  size_t count = 0;
-  std::string lines;
-  std::erase_if(order, [&](const driver::Finding* finding) {
-    if (finding->kind != diag::SecretInState.kind || finding->severity == Severity::Error || ++count <= kAlwaysInFull)
-      return false;
-    lines += fmt::format("  {}: {}\n", place_text(finding->location), printable(finding->message));
-    return true;
-  });
-  if (lines.empty()) return {};
-  const std::string heading =
-      fmt::format("{} more of [{}] (`-all` shows their traces and advice):", count - kAlwaysInFull,
-                  diagnostic_id(diag::SecretInState.kind));
-  return terminal.paint(Style::Bold, heading) + '\n' + lines + '\n';
-}
-
-std::string findings_text(const std::vector<driver::Finding>& findings, Listing listing, const Terminal& terminal) {
-  const FindingsByKind frequent = listing == Listing::Summarised ? frequent_findings(findings) : FindingsByKind();
-  std::vector<driver::Finding> listed;
-  for (const driver::Finding& finding : findings)
-    if (finding.category < FindingClass::Advice || !frequent.contains(finding.kind)) listed.push_back(finding);
-  if (listing == Listing::Summarised) merge_repeated_errors(listed);
-  std::vector<driver::Finding*> order;
-  order.reserve(listed.size());
-  for (driver::Finding& finding : listed) order.push_back(&finding);
-  std::ranges::stable_sort(order, {}, [](const driver::Finding* finding) { return driver::report_order(*finding); });
-  const std::string secrets = listing == Listing::Summarised ? take_further_secrets(order, terminal) : "";
-  driver::add_missing_excerpts(order);
-  std::string out;
-  for (const driver::Finding* finding : order) out += render_text(terminal, *finding) + "\n";
-  return out + secrets + frequent_findings_text(frequent, terminal);
 }
 
 std::vector<std::string> library_directories(const driver::CheckResult& result) {
@@ -139,11 +37,21 @@ std::string libraries_text(const driver::CheckResult& result, Listing listing) {
   if (names.empty()) return {};
   const char* what = names.size() == 1 ? "a library module, not as a root" : "library modules, not as roots";
   std::string rest;
-  if (listing == Listing::Summarised && names.size() > kMostNamed) {
+  if (listing.shortens() && names.size() > kMostNamed) {
     rest = fmt::format(" and {} more", names.size() - kMostNamed);
     names.resize(kMostNamed);
   }
   return fmt::format("Treated as {}: {}{}\n", what, printable(fmt::format("{}", fmt::join(names, ", "))), rest);
+}
+
+std::string gate_text(const driver::CheckResult& result, const Terminal& terminal) {
+  if (result.gates.empty()) return {};
+  const std::string gate = result.gates.size() == 1 ? fmt::format("the gate `{}`", class_name(*result.gates.begin()))
+                                                    : "the gate of its root";
+  const auto failing = static_cast<size_t>(std::ranges::count_if(result.findings, driver::fails_gate));
+  if (failing == 0) return fmt::format("{} fails {}.\n", terminal.paint(Style::Add, "No finding"), gate);
+  return fmt::format("{} {} {}.\n", terminal.paint(Style::Error, counted_noun(failing, "finding")),
+                     failing == 1 ? "fails" : "fail", result.gates.size() == 1 ? gate : "the gates of their roots");
 }
 
 std::string check_summary(const driver::CheckResult& result, double milliseconds, const Terminal& terminal) {
@@ -158,13 +66,14 @@ std::string check_summary(const driver::CheckResult& result, double milliseconds
   if (configurations == 0) return {};
   const size_t errors = result.count(Severity::Error);
   const size_t warnings = result.count(Severity::Warning);
-  std::string what = fmt::format("{}, {}", plural(modules, "module"), plural(resources, "resource"));
-  if (configurations > 1) what = fmt::format("{}, {}", plural(configurations, "configuration"), what);
-  std::string out = fmt::format(
-      "Checked {} in {:.{}f} ms: {}, {}{}.\n", what, milliseconds, milliseconds < 100 ? 1 : 0,
-      errors > 0 ? terminal.paint(Style::Error, plural(errors, "error")) : terminal.paint(Style::Add, "no errors"),
-      warnings == 0 ? "no warnings" : plural(warnings, "warning"),
-      result.suppressed == 0 ? "" : fmt::format(", {} suppressed", result.suppressed));
+  std::string what = fmt::format("{}, {}", counted_noun(modules, "module"), counted_noun(resources, "resource"));
+  if (configurations > 1) what = fmt::format("{}, {}", counted_noun(configurations, "configuration"), what);
+  std::string out = fmt::format("Checked {} in {:.{}f} ms: {}, {}{}.\n", what, milliseconds, milliseconds < 100 ? 1 : 0,
+                                errors > 0 ? terminal.paint(Style::Error, counted_noun(errors, "error"))
+                                           : terminal.paint(Style::Add, "no errors"),
+                                warnings == 0 ? "no warnings" : counted_noun(warnings, "warning"),
+                                result.suppressed == 0 ? "" : fmt::format(", {} suppressed", result.suppressed));
+  out += gate_text(result, terminal);
   if (result.unknown_providers.empty()) return out;
   std::string names;
   for (const std::string& address : result.unknown_providers)
@@ -194,19 +103,14 @@ void CheckReport::add_proof(const driver::CheckedRoot& root) {
 
 void CheckReport::write_text(const driver::CheckResult& result, Listing listing,
                              std::chrono::duration<double> elapsed) const {
-  std::string text;
-  if (listing == Listing::Compact)
-    for (const driver::Finding& finding : result.findings) text += render_line(finding);
-  else
-    text = findings_text(result.findings, listing, err_);
-  err_.write(text);
+  err_.write(findings_text(result.findings, listing, err_));
   for (const driver::RootSummary& root : result.roots)
     if (const auto proof = proofs_.find(root.directory); proof != proofs_.end()) out_.write(proof->second);
   out_.write(check_summary(result, elapsed.count() * 1000, out_) + libraries_text(result, listing));
 }
 
 void CheckReport::write_summary_as_log(const driver::CheckResult& result, std::chrono::duration<double> elapsed) const {
-  err_.write(check_summary(result, elapsed.count() * 1000, err_) + libraries_text(result, Listing::Summarised));
+  err_.write(check_summary(result, elapsed.count() * 1000, err_) + libraries_text(result, {}));
 }
 
 void CheckReport::write_json(const driver::CheckResult& result) const {

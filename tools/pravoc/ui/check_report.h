@@ -2,21 +2,15 @@
 #pragma once
 
 #include <chrono>
-#include <cstdint>
 #include <map>
 #include <mutex>
 #include <string>
 
 #include "tools/driver/check/check_run.h"
 #include "tools/pravoc/terminal/session.h"
+#include "tools/pravoc/ui/check_listing.h"
 
 namespace pravo::cli {
-
-enum class Listing : uint8_t {
-  Summarised,  // frequent warnings of little importance are counted
-  Full,
-  Compact,  // one line for each finding
-};
 
 class CheckReport {
  public:
@@ -29,7 +23,7 @@ class CheckReport {
   void write_text(const driver::CheckResult& result, Listing listing, std::chrono::duration<double> elapsed) const;
   // The summary alone, on standard error, for formats that take standard output.
   void write_summary_as_log(const driver::CheckResult& result, std::chrono::duration<double> elapsed) const;
-  // The format of `terraform validate -json`.
+  // docs/reference/check.schema.json describes it.
   void write_json(const driver::CheckResult& result) const;
 
  private:
