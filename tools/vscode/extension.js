@@ -27,7 +27,9 @@ async function start(outputChannel) {
   const command = vscode.workspace.getConfiguration("pravoc").get("path", "") || `${__dirname}/server/bin/pravoc`;
   // The default is the workspace, in which a relative path could name a program of an untrusted repository.
   const options = { cwd: os.homedir() };
-  client = new LanguageClient("pravoc", "pravoc", { command, args: ["lsp"], options }, { documentSelector, outputChannel });
+  const initializationOptions = { allNotes: vscode.workspace.getConfiguration("pravoc").get("allNotes", false) };
+  const clientOptions = { documentSelector, outputChannel, initializationOptions };
+  client = new LanguageClient("pravoc", "pravoc", { command, args: ["lsp"], options }, clientOptions);
   try {
     await client.start();
   } catch {
@@ -43,7 +45,9 @@ function activate(context) {
   context.subscriptions.push(
     outputChannel,
     vscode.commands.registerCommand("pravoc.restart", restart),
-    vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("pravoc.path") && restart()),
+    vscode.workspace.onDidChangeConfiguration(
+      (change) => ["pravoc.path", "pravoc.allNotes"].some((name) => change.affectsConfiguration(name)) && restart(),
+    ),
   );
   return restart();
 }

@@ -147,6 +147,7 @@ class LanguageServer {
       folders = {*root};
     for (const std::string& folder : folders) workspace_.add_folder(folder);
     client_ = read_client_capabilities(member(params, "capabilities"));
+    shows_all_notes_ = member(params, "initializationOptions.allNotes") == true;
     phase_ = Phase::Running;
     return {{"capabilities", server_capabilities(client_)},
             {"serverInfo", {{"name", "pravoc"}, {"version", PRAVO_VERSION}}}};
@@ -222,7 +223,8 @@ class LanguageServer {
     Json diagnostics = Json::array();
     if (is_file_name(name))
       for (const driver::Finding& finding : workspace_.findings(name))
-        diagnostics.push_back(diagnostic_json(locator, name, finding));
+        if (shows_all_notes_ || !driver::lacks_remedy(finding))
+          diagnostics.push_back(diagnostic_json(locator, name, finding));
     const Document* document = documents_.find(name);
     // A client may take two spellings of a URI for two files.
     const auto known = published_.find(name);
@@ -248,6 +250,7 @@ class LanguageServer {
   const std::function<void(const std::string&)>& send_;
   Phase phase_ = Phase::Starting;
   ClientCapabilities client_;
+  bool shows_all_notes_ = false;
   driver::Workspace workspace_;
   Documents documents_{workspace_, client_};
   Languages languages_ = make_languages(workspace_);
