@@ -61,6 +61,7 @@ Diagnostic input_fault(const Compilation& c, const RootOptions& options, const R
   if (environment.is_guessed && d.severity == Severity::Error && !is_encrypted_file(d)) {
     d.kind = diag::PlanWouldFail.kind;
     d.severity = Severity::Warning;
+    d.subject = d.message;
     d.message += fmt::format(" (with {})", describe_environment(environment));
   }
   if (environment.is_guessed && d.kind == diag::UndeclaredVariableValue.kind && d.help.empty() &&

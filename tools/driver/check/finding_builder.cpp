@@ -7,6 +7,7 @@
 
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/load.h"
+#include "tools/driver/check/common_causes.h"
 #include "tools/driver/check/fixes.h"
 #include "tools/driver/compile/compile.h"
 
@@ -81,10 +82,20 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
   if (fix_deletes_comment(sources_, masked)) masked.fixes.clear();
   for (FixEdit& fix : masked.fixes)
     out.fixes.push_back({locate(fix.range), std::move(fix.replacement), std::move(fix.description)});
-  // An empty or unreadable file has no line to show.
-  if (excerpts != Excerpts::None && range.valid() && !sources_.secret(range.file) && !sources_.text(range.file).empty())
-    out.excerpt = excerpts == Excerpts::Lines ? lines(range, out.location) : first_line(range, out.location);
+  out.excerpt = excerpt(range, out.location, excerpts);
+  if (!has_cause(masked.kind)) return out;
+  out.cause = std::move(masked.subject);
+  FindingArgument& argument = out.arguments.emplace_back(FindingArgument{locate(masked.argument), {}});
+  argument.excerpt = excerpt(masked.argument, argument.location, excerpts);
   return out;
+}
+
+std::optional<FindingExcerpt> FindingBuilder::excerpt(SourceRange range, const FindingLocation& location,
+                                                      Excerpts kind) {
+  // An empty or unreadable file has no line to show.
+  if (kind == Excerpts::None || !range.valid() || sources_.secret(range.file) || sources_.text(range.file).empty())
+    return std::nullopt;
+  return kind == Excerpts::Lines ? lines(range, location) : first_line(range, location);
 }
 
 void note_linked_file(Finding& finding, const std::string& link) {

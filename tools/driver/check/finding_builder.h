@@ -31,6 +31,7 @@ class FindingBuilder {
   Finding make(const Diagnostic& diagnostic, Excerpts excerpts = Excerpts::None);
 
  private:
+  std::optional<FindingExcerpt> excerpt(SourceRange range, const FindingLocation& location, Excerpts kind);
   FindingExcerpt first_line(SourceRange range, const FindingLocation& location);
   FindingExcerpt lines(SourceRange range, const FindingLocation& location);
 

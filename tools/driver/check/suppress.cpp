@@ -86,14 +86,15 @@ class Suppressor {
     return entry->second = {directory, path, settings_.is_excluded(directory, runtime::base_name_of(path))};
   }
 
-  // Null if no comment covers the diagnostic.
+  // Null if no comment covers the diagnostic, or the argument that causes it.
   const IgnoredRange* find_ignore(const Diagnostic& diagnostic) const {
-    const auto ranges = ignored_.find(diagnostic.range.file);
-    if (ranges == ignored_.end()) return nullptr;
-    for (const IgnoredRange& range : ranges->second)
-      if (range.begin <= diagnostic.range.begin && diagnostic.range.begin < range.end &&
-          range.id == diagnostic_id(diagnostic.kind))
-        return &range;
+    for (const SourceRange place : {diagnostic.range, diagnostic.argument}) {
+      const auto ranges = ignored_.find(place.file);
+      if (ranges == ignored_.end()) continue;
+      for (const IgnoredRange& range : ranges->second)
+        if (range.begin <= place.begin && place.begin < range.end && range.id == diagnostic_id(diagnostic.kind))
+          return &range;
+    }
     return nullptr;
   }
 

@@ -1,6 +1,7 @@
 #include "tools/driver/check/unique_findings.h"
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 #include <utility>
 
@@ -67,6 +68,8 @@ void UniqueFindings::add(Finding finding, const std::string& root) {
   Finding& kept = findings_[at->second];
   std::vector<FindingRoot> roots = std::move(kept.roots);
   add_roots(roots, finding.roots);
+  std::vector<FindingArgument> arguments = std::move(kept.arguments);
+  std::ranges::move(finding.arguments, std::back_inserter(arguments));
   if (is_stored_secret(finding.kind))
     merge_stored_secrets(kept, std::move(finding));
   else if (finding.kind == diag::SecretFromOtherState.kind)
@@ -74,6 +77,7 @@ void UniqueFindings::add(Finding finding, const std::string& root) {
   else if (std::pair(finding.severity, finding.category) < std::pair(kept.severity, kept.category))
     kept = std::move(finding);
   kept.roots = std::move(roots);
+  kept.arguments = std::move(arguments);
 }
 
 std::vector<Finding> UniqueFindings::take() {

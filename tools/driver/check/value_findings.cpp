@@ -14,6 +14,8 @@
 #include "ir/diagnostics/runtime.h"
 #include "passes/analysis/slice.h"
 #include "passes/order/dependencies.h"
+#include "tools/driver/check/causing_arguments.h"
+#include "tools/driver/check/common_causes.h"
 #include "tools/driver/check/uncertain_errors.h"
 #include "tools/driver/compile/error_ranges.h"
 
@@ -126,9 +128,10 @@ void ValueFindings::report() {
     if (d.kind != diag::MissingFile.kind) d.kind = entry.kind;
     d.severity = Severity::Warning;
     d.cause = DiagnosticCause::Unspecified;
+    if (has_cause(d.kind)) d.subject = d.message;
     d.message += fmt::format(" ({})", entry.circumstances());
     d.environments = std::move(entry.environments);
-    move_to_own_code(d);
+    find_cause(d);
     c_.diags.add(std::move(d));
   }
 }
@@ -139,21 +142,23 @@ bool ValueFindings::is_explained(SourceRange range) const {
   return std::any_of(first, last, [&](const auto& other) { return is_same_place(other.second, range); });
 }
 
-// In an installed module there is nothing to edit, and no place for a suppression.
-void ValueFindings::move_to_own_code(Diagnostic& d) const {
-  if (!d.range.valid() || c_.sources.name(d.range.file).find(".terraform/modules/") == std::string_view::npos) return;
-  const Program& program = *c_.program;
-  d.notes.push_back({d.range, is_quirk(d.kind) ? "it happens here" : "it fails here"});
-  std::string rest = passes::without_keys(d.address) + '.';
-  for (const ModuleBody* body = &program.body(ModuleId(0)); is_own_code(*body);) {
-    const auto prefix = [&](const ModuleCallInfo& call) {
-      return address_of(program, NameKind::ModuleCall, call.name) + '.';
-    };
-    const auto call = std::ranges::find_if(body->calls, [&](const auto& one) { return rest.starts_with(prefix(one)); });
-    if (call == body->calls.end() || !call->target.valid()) return;
-    rest.erase(0, prefix(*call).size());
+void ValueFindings::find_cause(Diagnostic& d) const {
+  constexpr size_t kMostArguments = 3;
+  if (!d.range.valid()) return;
+  std::vector<SourceRange> arguments;
+  if (has_cause(d.kind) && d.severity != Severity::Error)
+    arguments = find_causing_arguments(*c_.program, d.address, d.range);
+  const bool is_installed = c_.sources.name(d.range.file).find(".terraform/modules/") != std::string_view::npos;
+  if (is_installed || !arguments.empty())
+    d.notes.push_back({d.range, is_quirk(d.kind) ? "it happens here" : "it fails here"});
+  if (!arguments.empty()) d.argument = arguments.front();
+  for (size_t i = 1; i < std::min(arguments.size(), kMostArguments); ++i)
+    d.notes.push_back({arguments[i], "it also depends on this argument"});
+  // In an installed module there is nothing to edit, and no place for a suppression.
+  if (!is_installed) return;
+  for (const ModuleCallInfo* call : calls_leading_to(*c_.program, d.address)) {
     d.range = call->range;
-    body = &program.body(call->target);
+    if (!is_own_code(c_.program->body(call->target))) return;
   }
 }
 

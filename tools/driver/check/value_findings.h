@@ -45,7 +45,7 @@ class ValueFindings {
   };
 
   bool is_explained(SourceRange range) const;
-  void move_to_own_code(Diagnostic& d) const;
+  void find_cause(Diagnostic& d) const;
 
   Compilation& c_;
   std::multimap<uint32_t, SourceRange> explained_;  // by file

@@ -17,6 +17,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/check_run.h"
+#include "tools/driver/check/common_causes.h"
 #include "tools/driver/check/find_roots.h"
 #include "tools/driver/check/gate.h"
 #include "tools/driver/compile/selected_environment.h"
@@ -115,6 +116,7 @@ void run_check(const CheckFlags& flags, Session& session) {
   for (driver::Finding& finding : result.findings)
     if (finding.kind == diag::NoConfiguration.kind) finding.help += "; `DIR/...` checks the directories below DIR";
   output.suppress(result);
+  driver::merge_common_causes(result.findings, result.roots.size() > 1);
   driver::set_gates(result, find_class(flags.fail_on));
   if (std::ranges::any_of(result.findings, [&](const driver::Finding& one) { return flags.listing.fails(one); }))
     session.exit_code = kError;

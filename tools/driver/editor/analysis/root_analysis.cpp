@@ -7,6 +7,7 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "ir/base/isolation.h"
+#include "tools/driver/check/common_causes.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/incremental_check.h"
 #include "tools/driver/editor/analysis/syntax_check.h"
@@ -94,13 +95,15 @@ CheckEffort RootAnalysis::check_in_full(const DocumentTexts& documents, std::set
   if (!target_.var_file.empty()) options.variables.push_back({true, target_.var_file});
   incremental::ObservedCheck check = incremental::observe_check(options);
 
-  FindingsByFile found;
+  std::vector<Finding> all;
   RootFindings builder(*check.root->compilation, target_.root, files);
   for (const Diagnostic& diagnostic : check.root->compilation->diags.all()) {
     cancellation_point();
-    Finding finding = builder.make(diagnostic);
-    found[finding.location.path].push_back(std::move(finding));
+    all.push_back(builder.make(diagnostic));
   }
+  merge_common_causes(all, false);
+  FindingsByFile found;
+  for (Finding& finding : all) found[finding.location.path].push_back(std::move(finding));
   add_files_with_findings(touched);
   findings_ = std::move(found);
   add_files_with_findings(touched);

@@ -1,0 +1,18 @@
+// Follows a failure within a called module back to the arguments of its callers, by dataflow.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "ir/program/program.h"
+
+namespace pravo::driver {
+
+// The calls that lead from the root to the module with this address, or to that of this instance.
+std::vector<const ModuleCallInfo*> calls_leading_to(const Program& program, const std::string& address);
+
+// The module arguments in the user's own code that the expression at `range` depends on, in the order of their use.
+// Where a caller only passes on its own variable, its caller's argument counts.
+std::vector<SourceRange> find_causing_arguments(const Program& program, const std::string& address, SourceRange range);
+
+}  // namespace pravo::driver
