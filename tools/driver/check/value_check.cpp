@@ -54,6 +54,7 @@ class ValueCheck {
       if (set.is_known && !set.has_errors) evaluate(set, rules);
     }
     take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::inspect, this)), nullptr);
+    if (secrets_ == nullptr && findings_.has(diag::PlanWouldFail.kind)) findings_.note_rejected(rejected_by_validate());
     if (!complete_ || !offline_->is_complete()) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
     return {std::move(findings_), std::move(obstacles_)};
   }
@@ -61,6 +62,16 @@ class ValueCheck {
  private:
   // The front end of a specification has evaluated all that is known.
   bool is_only_for_rules() const { return c_.is_specification() && root_.providers == nullptr; }
+
+  // What fails for any instance and any values.
+  Diagnostics rejected_by_validate() {
+    if (!c_.is_terraform()) return {};
+    runtime::RunContext context(*c_.program);
+    context.workspace.clear();
+    context.environment = Environment({}, c_.environment.resolve(root_.directory));
+    provider::Registry no_providers;
+    return runtime::find_certain_failures(context, no_providers, files_, {});
+  }
 
   void evaluate(const ValueSet& set, const PreflightSettings& rules) {
     Diagnostics duplicates;

@@ -93,6 +93,12 @@ void ValueFindings::confirm(const Diagnostic& uncertain, const Diagnostic& failu
   confirmed_.try_emplace(diagnostic_key(uncertain), Entry{failure.kind, failure}).first->second.add(values);
 }
 
+void ValueFindings::note_rejected(const Diagnostics& failures) {
+  for (auto& [key, entry] : entries_)
+    if (entry.kind == diag::PlanWouldFail.kind && entry.failure.kind != diag::MissingFile.kind)
+      for (const Diagnostic& d : failures.all()) entry.is_rejected |= d.range == entry.failure.range;
+}
+
 bool ValueFindings::has(DiagnosticKind kind) const {
   return std::ranges::any_of(entries_, [&](const auto& entry) { return entry.second.kind == kind; });
 }
@@ -126,7 +132,7 @@ void ValueFindings::report() {
     Diagnostic& d = entry.failure;
     // A build step may create the file before the plan.
     if (d.kind != diag::MissingFile.kind) d.kind = entry.kind;
-    d.severity = Severity::Warning;
+    d.severity = entry.is_rejected ? Severity::Error : Severity::Warning;
     d.cause = DiagnosticCause::Unspecified;
     if (has_cause(d.kind)) d.subject = d.message;
     d.message += fmt::format(" ({})", entry.circumstances());

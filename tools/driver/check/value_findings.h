@@ -24,6 +24,9 @@ class ValueFindings {
   void confirm(const Diagnostic& failure, const ValueSet* values);
   void confirm(const Diagnostic& uncertain, const Diagnostic& failure, const ValueSet* values);
 
+  // A failure at the place of one of these is an error, as in `validate`.
+  void note_rejected(const Diagnostics& failures);
+
   bool empty() const { return entries_.empty() && confirmed_.empty(); }
   bool has(DiagnosticKind kind) const;
 
@@ -38,6 +41,7 @@ class ValueFindings {
     Diagnostic failure;
     std::vector<std::string> values{};  // the descriptions of the sets
     std::vector<std::string> environments{};
+    bool is_rejected = false;
 
     void add(const ValueSet* set);
     std::string circumstances() const;
