@@ -14,17 +14,34 @@ namespace pravo {
 
 namespace {
 
-#define PRAVO_INDEXED_PROVIDER(name, version, text) {name, version, {text, sizeof(text) - 1}},
+#define PRAVO_INDEXED_RELEASE(name, version, namespaces, current_major, ends_major, text) \
+  {name, version, {text, sizeof(text) - 1}, namespaces, current_major, ends_major},
+// The newest release of a provider comes first.
 constexpr IndexedProvider kIndexedNames[] = {
-#include "ir/schema/index/aws_names.def"
-#include "ir/schema/index/azurerm_names.def"
-#include "ir/schema/index/google_names.def"
-#include "ir/schema/index/kubernetes_names.def"
-#include "ir/schema/index/random_names.def"
-#include "ir/schema/index/tls_names.def"
-#include "ir/schema/index/vault_names.def"
+// clang-format off
+#include "ir/schema/index/aws_6_names.def"
+#include "ir/schema/index/aws_5_names.def"
+#include "ir/schema/index/aws_4_names.def"
+#include "ir/schema/index/azuread_3_names.def"
+#include "ir/schema/index/azuread_2_names.def"
+#include "ir/schema/index/azurerm_4_names.def"
+#include "ir/schema/index/azurerm_3_names.def"
+#include "ir/schema/index/cloudflare_2_names.def"
+#include "ir/schema/index/github_5_names.def"
+#include "ir/schema/index/google_7_names.def"
+#include "ir/schema/index/google_6_names.def"
+#include "ir/schema/index/google_5_names.def"
+#include "ir/schema/index/helm_3_names.def"
+#include "ir/schema/index/helm_2_names.def"
+#include "ir/schema/index/kubernetes_3_names.def"
+#include "ir/schema/index/kubernetes_2_names.def"
+#include "ir/schema/index/postgresql_1_names.def"
+#include "ir/schema/index/random_3_names.def"
+#include "ir/schema/index/tls_4_names.def"
+#include "ir/schema/index/vault_5_names.def"
+    // clang-format on
 };
-#undef PRAVO_INDEXED_PROVIDER
+#undef PRAVO_INDEXED_RELEASE
 
 std::string_view first_key(std::string_view lines) {
   size_t size = 0;
@@ -152,6 +169,12 @@ std::optional<IndexedMember> IndexedBody::find(std::string_view name) const {
   return std::nullopt;
 }
 
+std::optional<IndexedBody> IndexedBody::block_at(std::string_view path) const {
+  if (path.empty()) return *this;
+  const std::optional<IndexedMember> block = find(take_index_field(path, '.'));
+  return block && block->may_be_block() ? inside(*block).block_at(path) : std::nullopt;
+}
+
 std::vector<IndexedMember> IndexedBody::members() const {
   std::vector<IndexedMember> all;
   for (std::string_view rest = line_.substr(line_.empty() ? 0 : 1); !rest.empty();) all.push_back(take_member(rest));
@@ -165,15 +188,33 @@ std::optional<IndexedNames> IndexedNames::of(std::string_view address) {
   return provider == nullptr ? std::nullopt : std::optional(IndexedNames(*provider));
 }
 
+std::vector<IndexedNames> IndexedNames::releases_of(std::string_view address) {
+  std::vector<IndexedNames> releases;
+  for (const IndexedProvider& provider : kIndexedNames)
+    if (provider.has_address(address)) releases.push_back(IndexedNames(provider));
+  return releases;
+}
+
 std::vector<IndexedNames> IndexedNames::all() {
   std::vector<IndexedNames> providers;
-  for (const IndexedProvider& provider : kIndexedNames) providers.push_back(IndexedNames(provider));
+  for (const IndexedProvider& provider : kIndexedNames)
+    if (providers.empty() || providers.back().provider_name() != provider.name)
+      providers.push_back(IndexedNames(provider));
   return providers;
 }
 
 std::string_view IndexedNames::provider_name() const { return provider_->name; }
 
 std::string_view IndexedNames::version() const { return provider_->version; }
+
+std::string IndexedNames::title() const {
+  return fmt::format("{}/{} {}", provider_->namespaces.substr(0, provider_->namespaces.find(' ')), provider_->name,
+                     provider_->version);
+}
+
+uint64_t IndexedNames::current_major() const { return provider_->current_major; }
+
+bool IndexedNames::ends_major() const { return provider_->ends_major; }
 
 IndexedBody IndexedNames::configuration() const { return listed_body(*provider_, "p:"); }
 

@@ -1,9 +1,10 @@
-// The second table of the schema index: all names of the indexed providers. It is searched where it lies, so a check
+// The second table of the schema index: all names of the indexed releases. It is searched where it lies, so a check
 // reads only the lines of the types that it uses. Like the first (schema_index.h), it must never decide an error.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -35,6 +36,8 @@ class IndexedBody {
   IndexedBody(const IndexedProvider& provider, std::string_view line) : provider_(&provider), line_(line) {}
 
   std::optional<IndexedMember> find(std::string_view name) const;
+  // `path` has a dot after each nested block, as in "http_check.auth_info.". It may be empty.
+  std::optional<IndexedBody> block_at(std::string_view path) const;
   std::vector<IndexedMember> members() const;
   // `member` must have a body.
   IndexedBody inside(const IndexedMember& member) const;
@@ -48,12 +51,18 @@ enum class IndexedKind : char { Data = 'd', Ephemeral = 'e', Resource = 'r' };
 
 class IndexedNames {
  public:
-  // Nothing if the provider with this address (host/namespace/type) is not in the index.
+  // The newest release. Nothing if the provider with this address (host/namespace/type) is not in the index.
   static std::optional<IndexedNames> of(std::string_view address);
+  // One for each major version, newest first.
+  static std::vector<IndexedNames> releases_of(std::string_view address);
+  // The newest release of each provider.
   static std::vector<IndexedNames> all();
 
   std::string_view provider_name() const;
   std::string_view version() const;
+  std::string title() const;       // "hashicorp/aws 6.46.0"
+  uint64_t current_major() const;  // of the provider, when the index was made
+  bool ends_major() const;         // no later release has its major version
   IndexedBody configuration() const;
   std::optional<IndexedBody> type(IndexedKind kind, std::string_view name) const;
   // Without the provider's name and the `_` after it.
@@ -66,27 +75,6 @@ class IndexedNames {
   explicit IndexedNames(const IndexedProvider& provider) : provider_(&provider) {}
 
   const IndexedProvider* provider_;
-};
-
-// The release of a provider that a configuration will get, compared with the indexed one.
-enum class IndexFit : uint8_t {
-  EarlierMajor,  // it may have names that were removed since
-  Covered,       // the indexed one or an earlier one of its major version is chosen, so it has no other name
-  Allowed,       // the constraints allow the indexed one, and later ones
-  Unstated,      // there is no constraint and no lock file
-  LaterMinor,    // it may have any new name
-  LaterMajor,    // it may also have renamed or removed any
-  Superset,      // another provider with the same names and more, in any release
-};
-
-inline bool has_later_names(IndexFit fit) {
-  return fit == IndexFit::LaterMinor || fit == IndexFit::LaterMajor || fit == IndexFit::Superset;
-}
-
-// A schema source for a root whose providers may not be installed yet.
-class UninstalledSchemas : public SchemaSource {
- public:
-  virtual IndexFit index_fit(std::string_view address, const IndexedNames& index) = 0;
 };
 
 }  // namespace pravo

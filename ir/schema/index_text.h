@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <span>
 #include <string_view>
 
@@ -11,29 +12,37 @@
 
 namespace pravo {
 
-struct IndexedProvider {
-  std::string_view name;
-  std::string_view version;
-  std::string_view text;
-};
-
-inline const IndexedProvider* find_index_row(std::span<const IndexedProvider> rows, std::string_view address) {
-  for (std::string_view publisher : {"registry.terraform.io/hashicorp/", "registry.opentofu.org/hashicorp/"}) {
-    if (!address.starts_with(publisher)) continue;
-    std::string_view name = address.substr(publisher.size());
-    // It has all types of google, and is released with it.
-    if (name == "google-beta") name = "google";
-    for (const IndexedProvider& provider : rows)
-      if (provider.name == name) return &provider;
-  }
-  return nullptr;
-}
-
 // Removes and returns the text before the first separator.
 inline std::string_view take_index_field(std::string_view& text, char separator) {
   const std::string_view field = text.substr(0, text.find(separator));
   text.remove_prefix(std::min(field.size() + 1, text.size()));
   return field;
+}
+
+// One release of a provider.
+struct IndexedProvider {
+  std::string_view name;
+  std::string_view version;
+  std::string_view text;
+  std::string_view namespaces = "hashicorp";  // separated by blanks; the first is the current one
+  uint64_t current_major = 0;                 // of the provider, when the index was made
+  bool ends_major = false;                    // no later release has its major version
+
+  bool has_address(std::string_view address) const {
+    const std::string_view host = take_index_field(address, '/');
+    const std::string_view publisher = take_index_field(address, '/');
+    // google-beta has all types of google, and is released with it.
+    if (name != (address == "google-beta" ? "google" : address)) return false;
+    if (host != "registry.terraform.io" && host != "registry.opentofu.org") return false;
+    for (std::string_view rest = namespaces; !rest.empty();)
+      if (take_index_field(rest, ' ') == publisher) return true;
+    return false;
+  }
+};
+
+inline const IndexedProvider* find_index_row(std::span<const IndexedProvider> rows, std::string_view address) {
+  const auto found = std::ranges::find_if(rows, [&](const IndexedProvider& row) { return row.has_address(address); });
+  return found == rows.end() ? nullptr : &*found;
 }
 
 // The letter may be of either case.

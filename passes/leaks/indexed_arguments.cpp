@@ -2,26 +2,28 @@
 
 #include <optional>
 
-#include "ir/schema/index_names.h"
+#include "ir/schema/index_match.h"
 
 namespace pravo::passes {
 
 IndexedArgument find_indexed_argument(const Program& program, const ResourceInfo& info, std::string_view path,
                                       SchemaSource* schemas) {
   auto* releases = dynamic_cast<UninstalledSchemas*>(schemas);
-  const std::optional<IndexedNames> index = IndexedNames::of(info.provider_address);
-  if (releases == nullptr || !index || info.mode != ResourceMode::Managed) return IndexedArgument::Other;
-  std::optional<IndexedBody> body = index->type(IndexedKind::Resource, program.text(info.type));
-  for (size_t dot = path.find('.'); body && dot != std::string_view::npos; dot = path.find('.')) {
-    const std::optional<IndexedMember> block = body->find(path.substr(0, dot));
-    body = block && block->may_be_block() ? std::optional(body->inside(*block)) : std::nullopt;
-    path.remove_prefix(dot + 1);
-  }
-  if (!body) return IndexedArgument::Other;
-  if (const std::optional<IndexedMember> member = body->find(path))
-    return member->is_write_only() ? IndexedArgument::WriteOnly : IndexedArgument::Other;
-  return has_later_names(releases->index_fit(info.provider_address, *index)) ? IndexedArgument::Other
-                                                                             : IndexedArgument::Missing;
+  const IndexMatch* match = releases == nullptr ? nullptr : releases->index_match(info.provider_address);
+  if (match == nullptr || info.mode != ResourceMode::Managed) return IndexedArgument::Other;
+  const size_t name = path.rfind('.') + 1;
+  const auto body_in = [&](const IndexedNames& names) {
+    const std::optional<IndexedBody> type = names.type(IndexedKind::Resource, program.text(info.type));
+    return type ? type->block_at(path.substr(0, name)) : std::nullopt;
+  };
+  // The index only prevents an error here, so the newest release counts too.
+  for (const IndexedNames& names : {match->names, match->others.empty() ? match->names : match->others.front().names})
+    if (const std::optional<IndexedBody> body = body_in(names))
+      if (const std::optional<IndexedMember> member = body->find(path.substr(name)); member && member->is_write_only())
+        return IndexedArgument::WriteOnly;
+  const std::optional<IndexedBody> body = body_in(match->names);
+  return body && !body->find(path.substr(name)) && !match->is_distant ? IndexedArgument::Missing
+                                                                      : IndexedArgument::Other;
 }
 
 }  // namespace pravo::passes

@@ -12,7 +12,7 @@ namespace pravo::passes {
 enum class IndexedArgument : uint8_t {
   Other,
   WriteOnly,
-  Missing,  // and the root may use the indexed release or an earlier one, so lowering has warned of a `_wo` name
+  Missing,  // so lowering has reported the name
 };
 
 // `path` has the nested blocks too: "http_check.auth_info.password_wo". `schemas` may be null.

@@ -15,6 +15,8 @@ void add_requirement(Module& module, const Item& entry) {
     const std::string key = document.spelling(name).text;
     if (auto source = document.word(value); source && key == "source")
       module.provider_addresses[entry.name.text] = load::parse_provider_source(source->text).address;
+    if (auto version = document.word(value); version && key == "version")
+      module.provider_constraints[entry.name.text] = version->text;
     for (uint32_t n = 0; key == "configuration_aliases" && n < document.tree.child_count(value); ++n) {
       const Word alias = document.spelling(document.tree.child(value, n));
       module.declarations[{Declared::Provider, alias.text}].push_back({&document, &entry, alias.span});

@@ -37,7 +37,8 @@ class Module {
 
   std::vector<std::shared_ptr<const Document>> files;
   std::map<std::pair<Declared, std::string>, std::vector<Declaration>> declarations;
-  std::map<std::string, std::string, std::less<>> provider_addresses;  // by local name
+  std::map<std::string, std::string, std::less<>> provider_addresses;    // by local name
+  std::map<std::string, std::string, std::less<>> provider_constraints;  // likewise
 
  private:
   mutable std::map<std::string, std::vector<Reference>> references_;

@@ -1,13 +1,13 @@
 // Compares the blocks of providers that are not installed with the schema index. The user's release may have other
-// names, so what is reported depends on how well it fits the indexed one (docs/decisions/schema-index.md).
+// names, so a mismatch without proof is only a note (docs/decisions/schema-index.md).
 #pragma once
 
 #include "frontend/terraform/lower/shared.h"
-#include "ir/schema/index_names.h"
+#include "ir/schema/index_match.h"
 
 namespace pravo::lower {
 
-// All modules must be lowered. It reports warnings, and changes nothing in the program.
+// All modules must be lowered. It reports no error, and changes nothing in the program.
 void check_against_index(Shared& shared, UninstalledSchemas& releases);
 
 }  // namespace pravo::lower

@@ -8,6 +8,7 @@
 #include <llvm/ADT/ArrayRef.h>
 
 #include "frontend/terraform/lower/suggestions.h"
+#include "ir/base/slips.h"
 #include "ir/diagnostics/mistakes.h"
 #include "ir/program/own_code.h"
 #include "ir/program/walk.h"

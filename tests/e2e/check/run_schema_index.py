@@ -6,9 +6,10 @@ import sys
 
 import peers
 
-PROVIDERS = ["aws", "random", "tls", "vault"]
+RELEASES = {"aws": "6.46.0", "postgresql": "1.26.0", "random": "3.9.0", "tls": "4.3.0", "vault": "5.9.0"}
 
 if __name__ == "__main__":
     command = [sys.executable, peers.SOURCE / "tools/scripts/schema_index.py", "--check",
                "--terraform", peers.program("terraform-1.15")]
-    sys.exit(subprocess.run([*command, *PROVIDERS], env=peers.environment(*PROVIDERS)).returncode)
+    command += [f"{name}={version}" for name, version in RELEASES.items()]
+    sys.exit(subprocess.run(command, env=peers.environment(*RELEASES)).returncode)

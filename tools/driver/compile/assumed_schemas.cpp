@@ -10,7 +10,6 @@
 #include "ir/base/version.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/diagnostics/load.h"
-#include "ir/schema/index_names.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/lock_file.h"
 #include "runtime/install/opentofu.h"
@@ -29,37 +28,6 @@ std::vector<VersionConstraint> constraints_on(const Compilation& compilation, co
   return constraints;
 }
 
-IndexFit fit_of_later(const Version& release, const Version& indexed) {
-  return release.segments.front() == indexed.segments.front() ? IndexFit::LaterMinor : IndexFit::LaterMajor;
-}
-
-IndexFit fit_of_release(const Version& release, const Version& indexed) {
-  if (compare_versions(release, indexed) > 0) return fit_of_later(release, indexed);
-  return release.segments.front() == indexed.segments.front() ? IndexFit::Covered : IndexFit::EarlierMajor;
-}
-
-IndexFit fit_of_constraints(const std::vector<VersionConstraint>& constraints, const Version& indexed) {
-  using Op = VersionConstraint::Op;
-  if (constraints.empty()) return IndexFit::Unstated;
-  if (is_acceptable(indexed, constraints)) {
-    Version next = indexed;
-    ++next.segments[1];
-    return is_acceptable(next, constraints) ? IndexFit::Allowed : IndexFit::Covered;
-  }
-  // Those that exclude the indexed release tell on which side the chosen one is.
-  IndexFit fit = IndexFit::Covered;
-  for (const VersionConstraint& constraint : constraints) {
-    if (satisfies(indexed, constraint)) continue;
-    if (constraint.op == Op::Less)
-      fit = IndexFit::EarlierMajor;
-    else if (compare_versions(constraint.version, indexed) >= 0)
-      fit = std::max(fit, fit_of_later(constraint.version, indexed));
-    else if (fit == IndexFit::Covered)
-      fit = fit_of_release(constraint.version, indexed);
-  }
-  return fit;
-}
-
 class AssumedSchemas : public UninstalledSchemas {
  public:
   AssumedSchemas(SchemaSource& exact, const Compilation& compilation, std::string directory)
@@ -74,14 +42,15 @@ class AssumedSchemas : public UninstalledSchemas {
     return at->second;
   }
 
-  IndexFit index_fit(std::string_view address, const IndexedNames& index) override {
-    const auto [at, fresh] = fits_.try_emplace(std::string(address), IndexFit::Superset);
-    // google-beta has the names of google, and those of its later releases.
-    if (!fresh || !address.ends_with(index.provider_name())) return at->second;
-    const Version indexed = parse_version(index.version()).value_or(Version());
-    const std::optional<Version> locked = locked_version(compilation_, directory_, at->first);
-    return at->second = locked ? fit_of_release(*locked, indexed)
-                               : fit_of_constraints(constraints_on(compilation_, at->first), indexed);
+  const IndexMatch* index_match(std::string_view address) override {
+    auto known = matches_.find(address);
+    if (known == matches_.end()) {
+      known = matches_.try_emplace(std::string(address)).first;
+      if (IndexedNames::of(address))
+        known->second = match_index(address, {locked_version(compilation_, directory_, known->first),
+                                              constraints_on(compilation_, known->first)});
+    }
+    return known->second ? &*known->second : nullptr;
   }
 
  private:
@@ -102,7 +71,7 @@ class AssumedSchemas : public UninstalledSchemas {
   const Compilation& compilation_;
   std::string directory_;
   std::map<const builtin::OwnProvider*, const ProviderSchema*> assumed_;
-  std::map<std::string, IndexFit> fits_;
+  std::map<std::string, std::optional<IndexMatch>, std::less<>> matches_;
 };
 
 }  // namespace
@@ -118,8 +87,8 @@ const ProviderSchema* own_provider_schema(std::string_view address) {
   return &at->second;
 }
 
-std::unique_ptr<SchemaSource> with_builtin_schemas(SchemaSource& exact, const Compilation& compilation,
-                                                   std::string directory) {
+std::unique_ptr<UninstalledSchemas> with_builtin_schemas(SchemaSource& exact, const Compilation& compilation,
+                                                         std::string directory) {
   return std::make_unique<AssumedSchemas>(exact, compilation, std::move(directory));
 }
 

@@ -9,7 +9,7 @@
 
 #include "ir/base/version.h"
 #include "ir/diagnostics/diagnostics.h"
-#include "ir/schema/schema.h"
+#include "ir/schema/index_match.h"
 
 namespace pravo::driver {
 
@@ -20,8 +20,8 @@ const ProviderSchema* own_provider_schema(std::string_view address);
 
 // `exact`, and each built-in provider of which the root in `directory` may use the same major version: a provider
 // changes what is sensitive only in a major release. `exact` and `compilation` must outlive the result.
-std::unique_ptr<SchemaSource> with_builtin_schemas(SchemaSource& exact, const Compilation& compilation,
-                                                   std::string directory);
+std::unique_ptr<UninstalledSchemas> with_builtin_schemas(SchemaSource& exact, const Compilation& compilation,
+                                                         std::string directory);
 
 // Tells of PRAVO_OWN_PROVIDERS where an installed release lacks an argument that the built-in provider has.
 void offer_own_providers(Diagnostic& d);

@@ -6,7 +6,6 @@
 #include <span>
 #include <vector>
 
-#include "ir/schema/index_names.h"
 #include "ir/schema/schema_index.h"
 #include "runtime/backend/kinds/kinds.h"
 #include "tools/driver/check/schemas.h"
@@ -32,10 +31,11 @@ SchemaBlock block_of_settings(std::span<const remote::Setting> settings) {
 
 }  // namespace
 
-const ProviderSchema* provider_schema_for_queries(SchemaSource* exact, std::string_view address) {
+const ProviderSchema* provider_schema_for_queries(SchemaSource* exact, std::string_view address,
+                                                  const ReleaseChoice& choice) {
   const ProviderSchema* schema = best_known_schema(exact, address);
-  const std::optional<IndexedNames> names = IndexedNames::of(address);
-  return names && schema == find_indexed_provider(address) ? &names->schema() : schema;
+  const std::optional<IndexMatch> match = match_index(address, choice);
+  return match && schema == find_indexed_provider(address) ? &match->names.schema() : schema;
 }
 
 const SchemaBlock* backend_schema(std::string_view type) {

@@ -6,6 +6,7 @@
 
 #include "frontend/terraform/load/config.h"
 #include "frontend/terraform/load/static_scope.h"
+#include "ir/base/newest_version.h"
 #include "passes/analysis/slice.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/compile.h"
@@ -14,39 +15,12 @@ namespace pravo::driver {
 
 namespace {
 
-// Stands for the last release of a series.
-constexpr uint64_t kLastOfSeries = 99999;
-
 Version release_of(std::string_view text) { return parse_version(text).value_or(Version()); }
 
 bool precedes(const Version& a, const Version& b) { return compare_versions(a, b) < 0; }
 
-uint64_t segment(const Version& version, size_t i) { return i < version.segments.size() ? version.segments[i] : 0; }
-
 std::vector<VersionConstraint> parsed_constraints(std::string_view text) {
   return parse_version_constraints(text).value_or(std::vector<VersionConstraint>());
-}
-
-// It is at or just below a bound, or at the end of that bound's series.
-Version newest_allowed(const std::vector<VersionConstraint>& constraints) {
-  Version newest{{0, 0, 0}, "", ""};
-  auto consider = [&](uint64_t major, uint64_t minor, uint64_t patch) {
-    Version candidate{{major, minor, patch}, "", ""};
-    if (precedes(newest, candidate) && is_acceptable(candidate, constraints)) newest = std::move(candidate);
-  };
-  consider(kLastOfSeries, 0, 0);
-  for (const VersionConstraint& bound : constraints) {
-    const uint64_t major = segment(bound.version, 0);
-    const uint64_t minor = segment(bound.version, 1);
-    const uint64_t patch = segment(bound.version, 2);
-    consider(major, kLastOfSeries, 0);
-    consider(major, minor, kLastOfSeries);
-    consider(major, minor, patch);
-    if (patch > 0) consider(major, minor, patch - 1);
-    if (minor > 0) consider(major, minor - 1, kLastOfSeries);
-    if (major > 0) consider(major - 1, kLastOfSeries, 0);
-  }
-  return newest;
 }
 
 // A pin stays a pin. Any other constraint ends before `broken_from`, or with the major version.
@@ -57,8 +31,9 @@ std::string raised_constraint(const std::vector<VersionConstraint>& old, const V
   if (old.size() == 1 && old[0].op == Op::Pessimistic && old[0].version.segments.size() > 2)
     return "~> " + target.to_string();
   if (!broken_from.empty()) return fmt::format(">= {}, < {}", target.to_string(), broken_from);
-  if (segment(target, 2) == 0) return fmt::format("~> {}.{}", segment(target, 0), segment(target, 1));
-  return fmt::format(">= {}, < {}.0.0", target.to_string(), segment(target, 0) + 1);
+  if (version_segment(target, 2) == 0)
+    return fmt::format("~> {}.{}", version_segment(target, 0), version_segment(target, 1));
+  return fmt::format(">= {}, < {}.0.0", target.to_string(), version_segment(target, 0) + 1);
 }
 
 }  // namespace
@@ -118,9 +93,10 @@ void ReleasePlanner::meet_provider(MigrationDraft& draft, const std::string& add
   const Version target = release_of(too_old ? releases.since : releases.repaired_in);
   const std::string provider = address.substr(address.find('/') + 1);
   const std::string wanted = fmt::format("{} is known to work from {} {}", need.feature, provider, target.to_string());
-  if (segment(selected.release, 0) != segment(target, 0))
+  if (version_segment(selected.release, 0) != version_segment(target, 0))
     return draft.refuse("{}, but the {} major version {}", wanted,
-                        selected.locked ? "lock file has" : "constraints end with", segment(selected.release, 0));
+                        selected.locked ? "lock file has" : "constraints end with",
+                        version_segment(selected.release, 0));
   // The root's constraint rejects the old lock, and keeps `init -upgrade` within the major version.
   bool bounded = !selected.locked;
   for (const Requirement& requirement : selected.requirements) {
@@ -149,7 +125,7 @@ void ReleasePlanner::meet_language(MigrationDraft& draft) {
           language_->requirements.push_back({ModuleId(m), range, std::move(own)});
   }
   for (const Requirement& requirement : language_->requirements) {
-    if (segment(newest_allowed(requirement.constraints), 0) != 1 || !rewrite(draft, requirement, "~> 1.11"))
+    if (version_segment(newest_allowed(requirement.constraints), 0) != 1 || !rewrite(draft, requirement, "~> 1.11"))
       return draft.refuse("Terraform 1.11 is needed, and the `required_version` in `{}` cannot be raised to it",
                           files_.sources().name(requirement.range.file));
     draft.caveats.insert("`required_version` is raised to 1.11.");

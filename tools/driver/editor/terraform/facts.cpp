@@ -260,7 +260,7 @@ std::optional<Facts::Found> Facts::find(const Root& compiled, const Document& do
   return std::nullopt;
 }
 
-const ProviderSchema* Facts::provider(const std::string& address) {
+const ProviderSchema* Facts::provider(const std::string& address, const std::string& constraints) {
   if (schemas_.empty()) {
     for (const std::string& directory : directories()) schemas_.push_back(root_schemas(directory, Environment()));
     // A module may have been initialised on its own.
@@ -268,7 +268,12 @@ const ProviderSchema* Facts::provider(const std::string& address) {
   }
   for (const auto& source : schemas_)
     if (source->find(address) != nullptr) return provider_schema_for_queries(source.get(), address);
-  return provider_schema_for_queries(nullptr, address);
+  const auto [known, fresh] = uninstalled_.try_emplace({address, constraints});
+  if (!fresh) return known->second;
+  ReleaseChoice choice{{}, parse_version_constraints(constraints).value_or(std::vector<VersionConstraint>())};
+  for (const std::string& directory : directories())
+    if (!choice.locked) choice.locked = locked_version(Compilation(), directory, address);
+  return known->second = provider_schema_for_queries(nullptr, address, choice);
 }
 
 Type Facts::type(const Document& document, Span span) {

@@ -129,7 +129,8 @@ std::optional<QuickFix> missing_arguments_fix(Project& project, const Module& mo
 }
 
 bool may_lack_argument(DiagnosticKind kind) {
-  return kind == diag::MissingArgument.kind || kind == diag::BlockCount.kind || kind == diag::SchemaMismatch.kind;
+  return kind == diag::MissingArgument.kind || kind == diag::BlockCount.kind || kind == diag::SchemaMismatch.kind ||
+         kind == diag::PossibleMismatch.kind;
 }
 
 // False if the item cannot go, or would take a comment with it.

@@ -158,7 +158,10 @@ std::string provider_address(const Module* module, const std::string& local_name
 }
 
 const ProviderSchema* Resolver::provider(const Module* module, const std::string& local_name) {
-  return facts_ == nullptr || local_name.empty() ? nullptr : facts_->provider(provider_address(module, local_name));
+  if (facts_ == nullptr || local_name.empty()) return nullptr;
+  const bool is_constrained = module != nullptr && module->provider_constraints.contains(local_name);
+  return facts_->provider(provider_address(module, local_name),
+                          is_constrained ? module->provider_constraints.at(local_name) : "");
 }
 
 std::vector<std::string> Resolver::provider_names(const Module* module) {
