@@ -80,7 +80,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   if (options.stored_secrets) {
     StoredSecrets secrets = find_stored_secrets(program, options.exact_schemas);
     Diagnostics stored;
-    report_stored_secrets(program, secrets, stored);
+    report_stored_secrets(program, secrets, options.schemas, stored);
     // What an argument refuses is not stored.
     for (const Diagnostic& d : stored.all())
       if (d.kind != diag::SecretInState.kind || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);

@@ -108,6 +108,7 @@ struct StoredSecrets {
 StoredSecrets find_stored_secrets(const Program& program, SchemaSource* schemas);
 
 // A warning for each finding, a note for each secret that stays, and one warning if some may be missing.
-void report_stored_secrets(const Program& program, const StoredSecrets& all, Diagnostics& diags);
+// `schemas` (may be null) tells which releases the root uses.
+void report_stored_secrets(const Program& program, const StoredSecrets& all, SchemaSource* schemas, Diagnostics& diags);
 
 }  // namespace pravo::passes

@@ -7,6 +7,7 @@
 
 #include "ir/diagnostics/passes.h"
 #include "ir/program/language_traits.h"
+#include "ir/schema/index_match.h"
 #include "passes/analysis/slice.h"
 #include "passes/lint/stored_secrets.h"
 
@@ -14,27 +15,44 @@ namespace pravo::passes {
 
 namespace {
 
-std::string release_phrase(const std::string& release) {
-  return release.empty() ? "" : fmt::format(" (known for {})", release);
+// `has_remedy` tells whether a release has the argument or the type that is known for `release`.
+std::string release_phrase(const std::string& release, const ResourceInfo& info, SchemaSource* schemas,
+                           llvm::function_ref<bool(const IndexedNames&)> has_remedy) {
+  if (release.empty()) return "";
+  auto* releases = dynamic_cast<UninstalledSchemas*>(schemas);
+  const IndexMatch* match = releases == nullptr ? nullptr : releases->index_match(info.provider_address);
+  const bool is_behind =
+      match != nullptr && (match->is_earlier || (match->names.title() != release && !has_remedy(match->names)));
+  return fmt::format(
+      " (known for {}{})", release,
+      is_behind ? fmt::format("; this root has major version {}, so upgrade that first", match->major) : "");
 }
 
-std::string argument_remedy(const Program& program, const ReplaceableArgument& argument) {
+std::string argument_remedy(const Program& program, const ReplaceableArgument& argument, SchemaSource* schemas) {
   std::string remedy = is_own_code(program.body(argument.module))
                            ? "use the write-only argument"
                            : "use an input or a release of the module that sets the write-only argument";
   remedy += fmt::format(" `{}`", argument.write_only);
   if (!argument.version.empty()) remedy += fmt::format(" with `{}`", argument.version);
-  return remedy + release_phrase(argument.known_for);
+  const ResourceInfo& info = program.body(argument.module).resources[argument.resource];
+  return remedy + release_phrase(argument.known_for, info, schemas, [&](const IndexedNames& names) {
+           const std::optional<IndexedBody> type = names.type(IndexedKind::Resource, program.text(info.type));
+           const std::optional<IndexedBody> block = type ? type->block_at(argument.path) : std::nullopt;
+           return block && block->find(argument.write_only);
+         });
 }
 
-std::string origin_remedy(const Program& program, const SecretOrigin& origin) {
+std::string origin_remedy(const Program& program, const SecretOrigin& origin, SchemaSource* schemas) {
   if (origin.kind == SecretOriginKind::Variable)
     return fmt::format("declare `{}` ephemeral to keep it out of saved plans", origin.name);
   if (origin.ephemeral_type.empty())
     return fmt::format("replace `{}`, which stores it too, with an ephemeral resource of a newer provider release",
                        origin.name);
   const std::string block = fmt::format(fmt::runtime(traits_of(program).words.ephemeral_block), origin.ephemeral_type);
-  return fmt::format("replace `{}` with {}{}", origin.name, block, release_phrase(origin.known_for));
+  const std::string release = release_phrase(
+      origin.known_for, *resource_of(program.body(origin.module), origin.inst), schemas,
+      [&](const IndexedNames& names) { return names.type(IndexedKind::Ephemeral, origin.ephemeral_type).has_value(); });
+  return fmt::format("replace `{}` with {}{}", origin.name, block, release);
 }
 
 // What else has to change before the origin can be ephemeral.
@@ -67,7 +85,8 @@ std::vector<DiagnosticNote> obstacles(const SecretOrigin& origin) {
 }
 
 void report_stored_secret(const Program& program, const StoredSecrets& all, const StoredSecret& finding,
-                          const std::vector<std::vector<DiagnosticNote>>& obstacles_by_origin, Diagnostics& diags) {
+                          const std::vector<std::vector<DiagnosticNote>>& obstacles_by_origin, SchemaSource* schemas,
+                          Diagnostics& diags) {
   const SecretOrigin* first = finding.origins.empty() ? nullptr : &all.origins[finding.origins.front()];
   const bool is_generated = first != nullptr && first->kind == SecretOriginKind::Generated;
   const std::string keeper = finding.argument
@@ -89,8 +108,8 @@ void report_stored_secret(const Program& program, const StoredSecrets& all, cons
   for (uint32_t row : finding.origins)
     notes.insert(notes.end(), obstacles_by_origin[row].begin(), obstacles_by_origin[row].end());
 
-  std::string help = finding.argument ? argument_remedy(program, *finding.argument) : "";
-  if (first != nullptr) help += (help.empty() ? "" : ", and ") + origin_remedy(program, *first);
+  std::string help = finding.argument ? argument_remedy(program, *finding.argument, schemas) : "";
+  if (first != nullptr) help += (help.empty() ? "" : ", and ") + origin_remedy(program, *first, schemas);
   if (is_generated)
     help +=
         "; this generates a new secret, so also write it to a secret store, and leave a key that encrypts data as it "
@@ -123,12 +142,13 @@ std::string origin_phrase(const SecretOrigin& origin) {
   PRAVOC_UNREACHABLE();
 }
 
-void report_stored_secrets(const Program& program, const StoredSecrets& all, Diagnostics& diags) {
+void report_stored_secrets(const Program& program, const StoredSecrets& all, SchemaSource* schemas,
+                           Diagnostics& diags) {
   std::vector<std::vector<DiagnosticNote>> obstacles_by_origin;
   obstacles_by_origin.reserve(all.origins.size());
   for (const SecretOrigin& origin : all.origins) obstacles_by_origin.push_back(obstacles(origin));
   for (const StoredSecret& finding : all.findings)
-    report_stored_secret(program, all, finding, obstacles_by_origin, diags);
+    report_stored_secret(program, all, finding, obstacles_by_origin, schemas, diags);
   for (const StayingSecret& secret : all.staying) {
     auto note = diags.emit(secret.range, diag::SecretStaysInState, secret.secret, secret.keeper);
     note.address(secret.address).subject(secret.is_output ? "output" : "");
