@@ -153,14 +153,17 @@ std::unique_ptr<CheckedRoot> check_root(const RootOptions& options) {
   return root;
 }
 
-std::set<std::string> providers_without_schema(CheckedRoot& root) {
-  std::set<std::string> out;
-  const auto look = [&](const std::string& address) {
-    if (address.empty() || out.contains(address)) return;
-    if (find_builtin_provider(address) == nullptr && root.schemas.find(address) == nullptr) out.insert(address);
-  };
+std::map<std::string, std::string> providers_without_schema(CheckedRoot& root) {
+  std::map<std::string, std::string> out;
   for (const Compilation* variant : root.compilations()) {
     if (!variant->program) continue;
+    const std::unique_ptr<UninstalledSchemas> releases = with_builtin_schemas(root.schemas, *variant, root.directory);
+    const auto look = [&](const std::string& address) {
+      if (address.empty() || out.contains(address)) return;
+      if (find_builtin_provider(address) != nullptr || root.schemas.find(address) != nullptr) return;
+      const IndexMatch* match = variant->is_terraform() ? releases->index_match(address) : nullptr;
+      out.emplace(address, match == nullptr ? "" : match->names.version());
+    };
     for (const auto& body : variant->program->bodies) {
       for (const ResourceInfo& info : body->resources) look(info.provider_address);
       for (const ProviderInfo& info : body->providers) look(info.address);

@@ -1,6 +1,7 @@
 // Checks one root module, for `pravoc check` and the language server. The editor omits secrets in variable files.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -48,6 +49,8 @@ struct CheckedRoot {
   TagVariants variants;                      // of a specification
   std::set<std::string> unchecked;           // what its programs lack, so that nothing is proved
   std::vector<RootEnvironment> guesses;      // the guessed environments that it was evaluated with
+  bool is_stopped_by_errors = false;         // they have kept it from being evaluated
+  std::vector<std::string> variable_files;   // that it was evaluated with, as names of sources
 
   // The root's compilations, one for each combination of tags.
   std::vector<Compilation*> compilations() const;
@@ -61,7 +64,8 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options);
 // In place of check_loaded_root(), for the Terraform language: only the program, its marks and the inputs.
 void lower_loaded_root(CheckedRoot& root, const RootOptions& options);
 
-// The addresses of the providers that the root uses and that have no schema.
-std::set<std::string> providers_without_schema(CheckedRoot& root);
+// The providers that the root uses and that have no schema: each address with the release of the index that its names
+// were compared with, which may be empty.
+std::map<std::string, std::string> providers_without_schema(CheckedRoot& root);
 
 }  // namespace pravo::driver

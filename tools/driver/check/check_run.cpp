@@ -18,7 +18,9 @@
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/linked_states.h"
 #include "tools/driver/check/state_summary.h"
+#include "tools/driver/check/suppress.h"
 #include "tools/driver/check/unique_findings.h"
+#include "tools/driver/repository/environment_files.h"
 #include "tools/driver/repository/real_paths.h"
 #include "tools/driver/repository/roles.h"
 #include "tools/driver/repository/used_directories.h"
@@ -46,7 +48,8 @@ struct RootCandidate {
   RootSummary summary;
   std::vector<Finding> findings;
   std::vector<std::string> own_files;  // of its root module and its variables
-  std::set<std::string> unknown_providers;
+  std::map<std::string, std::string> unknown_providers;
+  std::vector<std::string> variable_files;  // the real paths of those that it was evaluated with
   StateSummary links;
 };
 
@@ -68,6 +71,13 @@ bool has_reads(const std::vector<RootCandidate*>& roots) {
 
 std::pair<std::string_view, uint32_t> place_of_finding(const Finding& finding) {
   return {finding.location.path, finding.location.begin.byte};
+}
+
+// Samples, settings of a backend and the values of tests are not.
+bool is_meant_for_root(const std::string& path) {
+  const std::string folder(path_basename(path_dirname(path)));
+  return !repository::is_sample_file(path) && folder != "tests" &&
+         !repository::has_name_of_backend_file(join_path(folder, path_basename(path)));
 }
 
 class CheckRun {
@@ -162,6 +172,9 @@ class CheckRun {
     }
     candidate.unknown_providers = providers_without_schema(*root);
     candidate.summary.library = root->library;
+    candidate.summary.is_evaluated = !root->is_stopped_by_errors;
+    for (const std::string& name : root->variable_files)
+      candidate.variable_files.push_back(disk_.resolve(load::join_path(root->directory, name)).real);
     candidate.findings = findings_of(*root);
     if (candidates_.size() > 1) candidate.own_files = own_files_of(*root->compilation);
     if (request_.filter) request_.filter(*root, candidate.findings);
@@ -192,6 +205,9 @@ class CheckRun {
     const frontend::Configuration& configuration = *compilation.configuration;
     if (!configuration.readable() || (compilation.diags.has_errors() && !configuration.has_files())) return;
     summary.read = true;
+    if (compilation.diags.has_errors() && compilation.is_terraform())
+      summary.has_own_state =
+          repository::facts_of_module(compilation.terraform().root(), summary.directory).has_own_state;
     summary.modules = configuration.module_count();
     summary.resources = std::max(summary.resources, configuration.resource_count());
   }
@@ -279,6 +295,25 @@ class CheckRun {
     }
   }
 
+  std::vector<std::string> unused_variable_files(const std::vector<RootCandidate*>& roots) {
+    std::vector<std::string> found = request_.roots.variable_files;
+    std::set<std::string> used;
+    for (const RootCandidate* root : roots) {
+      used.insert(root->variable_files.begin(), root->variable_files.end());
+      if (root->is_named || !request_.roots.from_pattern)
+        for (const std::string& name : variable_files_of(root->summary.directory))
+          found.push_back(load::join_path(root->summary.directory, name));
+    }
+    std::vector<std::string> out;
+    for (const std::string& path : found)
+      if (const std::string real = disk_.resolve(path).real;
+          !real.empty() && used.insert(real).second && is_meant_for_root(paths_.of(real)))
+        out.push_back(paths_.of(real));
+    drop_excluded(out, {});
+    std::ranges::sort(out);
+    return out;
+  }
+
   CheckResult collect() {
     std::vector<RootCandidate*> roots;
     for (RootCandidate& candidate : candidates_) {
@@ -292,12 +327,14 @@ class CheckRun {
     CheckResult result;
     std::vector<Finding> of_units = links_states() ? link(roots, result) : std::vector<Finding>();
     if (links_states()) check_terragrunt_files(of_units);
+    // With one environment, the files of the others are left out on purpose.
+    if (request_.root.only_environment.empty()) result.unused_variable_files = unused_variable_files(roots);
     UniqueFindings findings;
     for (RootCandidate* root : roots) {
       for (Finding& finding : std::exchange(root->findings, {}))
         findings.add(std::move(finding), root->summary.directory);
       for (const std::string& path : root->own_files) findings.add_reader(path, root->summary.directory);
-      result.unknown_providers.merge(root->unknown_providers);
+      for (const auto& [address, release] : root->unknown_providers) result.unknown_providers[address].insert(release);
       result.roots.push_back(std::move(root->summary));
     }
     for (Finding& finding : of_units) findings.add(std::move(finding), "");

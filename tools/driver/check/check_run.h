@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -30,8 +31,10 @@ struct CheckRequest {
 
 struct RootSummary {
   std::string directory;
-  bool read = false;     // false: the directory is missing or has no source file
-  bool library = false;  // checked as a module
+  bool read = false;           // false: the directory is missing or has no source file
+  bool library = false;        // checked as a module
+  bool has_own_state = false;  // known only if it has errors
+  bool is_evaluated = true;    // false: errors have kept `check` from trying its values
   size_t modules = 0;
   size_t resources = 0;        // of the variant that has the most
   std::set<std::string> tags;  // that it was loaded with
@@ -39,11 +42,13 @@ struct RootSummary {
 
 struct CheckResult {
   std::vector<RootSummary> roots;
-  std::vector<Finding> findings;            // each once; by root, then by location
-  std::set<std::string> unknown_providers;  // addresses of those without a schema
-  size_t suppressed = 0;                    // by comments, settings and a baseline; the caller adds those of the roots
-  std::set<std::string> unlinked;           // real directories with reads of a state that no checked root writes
-  std::set<FindingClass> gates;             // that apply to any root; see set_gates()
+  std::vector<Finding> findings;  // each once; by root, then by location
+  // By the address of a provider without a schema, the indexed releases that stood for it. An empty one: none did.
+  std::map<std::string, std::set<std::string>> unknown_providers;
+  std::vector<std::string> unused_variable_files;  // that no root was evaluated with
+  size_t suppressed = 0;           // by comments, settings and a baseline; the caller adds those of the roots
+  std::set<std::string> unlinked;  // real directories with reads of a state that no checked root writes
+  std::set<FindingClass> gates;    // that apply to any root; see set_gates()
 
   size_t count(Severity severity) const;
 };

@@ -56,11 +56,15 @@ void report_unless_ignored(Compilation& compilation, const std::string& director
 
 }  // namespace
 
-void report_committed_values(Compilation& compilation, const std::string& directory) {
+std::vector<std::string> variable_files_of(const std::string& directory) {
   std::vector<std::string> names;
   add_variable_files(directory, ".", names);
   std::ranges::sort(names);
-  for (const std::string& name : names) report_unless_ignored(compilation, directory, name);
+  return names;
+}
+
+void report_committed_values(Compilation& compilation, const std::string& directory) {
+  for (const std::string& name : variable_files_of(directory)) report_unless_ignored(compilation, directory, name);
 }
 
 std::vector<std::string> find_terragrunt_files(const std::vector<std::string>& hcl_files) {

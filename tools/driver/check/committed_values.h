@@ -9,7 +9,9 @@
 
 namespace pravo::driver {
 
-// In the variable files of a root and of its subdirectories that are no modules, unless Git ignores them.
+// Those of a root and of its subdirectories that are no modules. The paths start at the root.
+std::vector<std::string> variable_files_of(const std::string& directory);
+// In these files, unless Git ignores them.
 void report_committed_values(Compilation& compilation, const std::string& directory);
 
 // Units and what they may include. None if there is no unit.

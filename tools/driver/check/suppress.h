@@ -13,8 +13,8 @@ struct Compilation;
 // in every root that finds it.
 std::vector<std::string> apply_suppressions(Compilation& compilation, const std::string& directory);
 
-// Removes the directories that an `exclude` pattern matches, unless they are `named`. Invalid settings exclude nothing;
-// apply_suppressions() reports them.
+// Removes the directories or files that an `exclude` pattern matches, unless they are `named`. Invalid settings exclude
+// nothing; apply_suppressions() reports them.
 void drop_excluded(std::vector<std::string>& directories, const std::vector<std::string>& named);
 
 }  // namespace pravo::driver

@@ -5,6 +5,7 @@
 
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/runtime.h"
 #include "passes/analysis/secret_marker.h"
 #include "passes/unknowns/unknown_values.h"
 #include "runtime/partial/offline_rules.h"
@@ -166,6 +167,7 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
     if (set.is_guessed() && set.is_known && !set.has_errors && set.environment->unit.empty() &&
         set.environment->open_variables.empty())
       root.guesses.push_back(*set.environment);
+  root.is_stopped_by_errors |= has_work && !evaluates;
   if (evaluates) {
     auto [findings, obstacles] = ValueCheck(root, compilation, root.providers.get(), nullptr).run(sets, rules);
     // Marks can change what fails, so guessed ones only decide what the messages show.
@@ -177,6 +179,9 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
                           .findings);
     }
     findings.report();
+    // Only the files that give values to variables are read as secret.
+    for (uint32_t i = 0; i < compilation.sources.size(); ++i)
+      if (compilation.sources.secret(FileId(i))) root.variable_files.emplace_back(compilation.sources.name(FileId(i)));
     compilation.diags.append(std::move(obstacles));
   }
 }

@@ -63,6 +63,8 @@ class DirectorySearch {
       has_ignored |= !has_terraform && !has_cue && (load::is_configuration_name(name) || name.ends_with(".cue"));
       if (name.ends_with(".hcl") && !name.ends_with(".tftest.hcl"))
         out_.hcl_files.push_back(join_path(directory.written, name));
+      if (load::without_json_suffix(name).ends_with(".tfvars") && counts())
+        out_.variable_files.push_back(join_path(directory.written, name));
       if (load::is_test_name(name) && counts()) out_.with_tests.insert(clean_path(directory.written));
       if (name == "terragrunt.hcl" && counts()) out_.units.push_back(clean_path(directory.written));
       if (entry.kind == load::FileKind::Regular) continue;

@@ -22,8 +22,9 @@ struct RootCandidates {
   // The others are those below a `DIR/...`.
   std::vector<std::string> units{};      // the directories with a `terragrunt.hcl`
   std::vector<std::string> hcl_files{};  // that may be Terragrunt's
-  std::vector<std::string> linking{};    // the directories where a configuration file may be a link
-  std::set<std::string> with_tests{};    // the directories that hold test files
+  std::vector<std::string> variable_files{};
+  std::vector<std::string> linking{};  // the directories where a configuration file may be a link
+  std::set<std::string> with_tests{};  // the directories that hold test files
   // The nested work trees, the directories that Git ignores, and those whose sources it ignores.
   std::vector<std::string> ignored{};
 };

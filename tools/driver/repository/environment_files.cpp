@@ -150,9 +150,8 @@ class EnvironmentFileSearch {
   }
 
   bool is_backend_file(const std::string& path) {
-    static const RE2 kBackend(R"(.*\.(tf)?backend|(.*[/._-])?backends?([/._-].*)?\.(cfg|conf|config|hcl|tfvars))");
     static const NameSet kPlaces = {"address", "bucket", "conn_str", "key", "path", "prefix", "storage_account_name"};
-    if (RE2::FullMatch(path, kBackend)) return true;
+    if (has_name_of_backend_file(path)) return true;
     // As `dev.hcl` beside `dev.tfvars`.
     llvm::StringRef stem(path);
     return root_.backend && stem.consume_back(".hcl") &&
@@ -236,6 +235,11 @@ std::string distinctive_part(std::string_view path) { return without_generic_wor
 bool is_common_name(const std::string& name) {
   static const RE2 kCommon("|account|all|base|common|defaults?|globals?");
   return RE2::FullMatch(name, kCommon);
+}
+
+bool has_name_of_backend_file(std::string_view path) {
+  static const RE2 kBackend(R"(.*\.(tf)?backend|(.*[/._-])?backends?([/._-].*)?\.(cfg|conf|config|hcl|tfvars))");
+  return RE2::FullMatch(std::string(path), kBackend);
 }
 
 bool is_sample_file(std::string_view path) {

@@ -34,6 +34,8 @@ EnvironmentFiles find_environment_files(const driver::Compilation& compilation);
 std::string distinctive_part(std::string_view path);
 // A file or an entry of this name holds what all environments share.
 bool is_common_name(const std::string& name);
+// Such as `backend.tfvars` or `backends/prod.hcl`.
+bool has_name_of_backend_file(std::string_view path);
 // No run passes a file such as `example.tfvars`.
 bool is_sample_file(std::string_view path);
 

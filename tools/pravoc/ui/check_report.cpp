@@ -8,9 +8,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "ir/diagnostics/index.h"
-#include "ir/diagnostics/passes.h"
-#include "ir/schema/builtin_schemas.h"
+#include "ir/base/path.h"
+#include "tools/pravoc/ui/check_limits.h"
 #include "tools/pravoc/ui/proof.h"
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"
@@ -73,23 +72,7 @@ std::string check_summary(const driver::CheckResult& result, double milliseconds
                                            : terminal.paint(Style::Add, "no errors"),
                                 warnings == 0 ? "no warnings" : counted_noun(warnings, "warning"),
                                 result.suppressed == 0 ? "" : fmt::format(", {} suppressed", result.suppressed));
-  out += gate_text(result, terminal);
-  if (result.unknown_providers.empty()) return out;
-  std::string names;
-  for (const std::string& address : result.unknown_providers)
-    names += fmt::format("{}{}", names.empty() ? "" : ", ", provider_shorthand(address));
-  const auto is_from_index = [](const driver::Finding& one) {
-    return one.kind == diag::SchemaMismatch.kind || one.kind == diag::MisspeltArgument.kind;
-  };
-  if (std::ranges::any_of(result.findings, is_from_index))
-    return out +
-           fmt::format("Resource arguments were not fully checked for {}. Run `pravoc init`.\n", printable(names));
-  return out +
-         fmt::format("Resource arguments were not checked for {}: no schema is available. Run `pravoc init`.\n{}",
-                     printable(names),
-                     std::ranges::count(result.findings, diag::SecretStaysInState.kind, &driver::Finding::kind) > 0
-                         ? "With the schemas, `check` may also find write-only arguments for the stored secrets.\n"
-                         : "");
+  return out + gate_text(result, terminal) + check_limits_text(result);
 }
 
 }  // namespace
@@ -104,8 +87,13 @@ void CheckReport::add_proof(const driver::CheckedRoot& root) {
 void CheckReport::write_text(const driver::CheckResult& result, Listing listing,
                              std::chrono::duration<double> elapsed) const {
   err_.write(findings_text(result.findings, listing, err_));
-  for (const driver::RootSummary& root : result.roots)
-    if (const auto proof = proofs_.find(root.directory); proof != proofs_.end()) out_.write(proof->second);
+  for (const driver::RootSummary& root : result.roots) {
+    const auto proof = proofs_.find(root.directory);
+    if (proof == proofs_.end()) continue;
+    if (result.roots.size() > 1)
+      out_.write(out_.paint(Style::Bold, printable(clean_path(root.directory)) + ':') + '\n');
+    out_.write(proof->second);
+  }
   out_.write(check_summary(result, elapsed.count() * 1000, out_) + libraries_text(result, listing));
 }
 
@@ -133,7 +121,12 @@ void CheckReport::write_json(const driver::CheckResult& result) const {
     }
   }
   if (result.suppressed > 0) out["suppressed_count"] = result.suppressed;
-  if (!result.unknown_providers.empty()) out["unknown_providers"] = result.unknown_providers;
+  for (const auto& [address, releases] : result.unknown_providers) {
+    out["unknown_providers"].push_back(address);
+    for (const std::string& release : releases)
+      if (!release.empty()) out["indexed_releases"][address].push_back(release);
+  }
+  if (!result.unused_variable_files.empty()) out["unused_variable_files"] = result.unused_variable_files;
   if (const auto libraries = library_directories(result); !libraries.empty()) out["libraries"] = libraries;
   out_.write(dump_check_json(out) + "\n");
 }
