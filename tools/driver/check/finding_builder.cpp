@@ -40,7 +40,10 @@ std::string_view last_bytes(std::string_view text, size_t count) {
 }  // namespace
 
 PathOfSource prefixed_paths(std::string prefix) {
-  return [prefix = std::move(prefix)](std::string_view name) { return prefix + std::string(name); };
+  return [prefix = std::move(prefix)](std::string_view name) {
+    // A module beside the root is named without the way through the root.
+    return prefix.empty() || !name.starts_with("../") ? prefix + std::string(name) : load::join_path(prefix, name);
+  };
 }
 
 FindingBuilder::FindingBuilder(const SourceManager& sources, PathOfSource path_of, EnclosingBlock enclosing_block)

@@ -16,7 +16,7 @@ struct Compilation;
 
 // Gives the path to report for the name of a source file.
 using PathOfSource = std::function<std::string(std::string_view name)>;
-// Concatenates, and normalises nothing.
+// Concatenates, and normalises only a name that leads out of the prefix.
 PathOfSource prefixed_paths(std::string prefix);
 
 class FindingBuilder {
