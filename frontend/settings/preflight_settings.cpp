@@ -18,8 +18,9 @@ struct Catalogue {
   std::string_view text;
 
   bool is_in(CataloguePart part) const {
-    return part == CataloguePart::Static ? extension == ".hcl" || extension == ".values.hcl"
-                                         : (part == CataloguePart::Members) == (extension == ".members.hcl");
+    return part == CataloguePart::Static
+               ? extension == ".hcl" || extension == ".values.hcl" || extension == ".limits.hcl"
+               : (part == CataloguePart::Members) == (extension == ".members.hcl");
   }
 };
 
