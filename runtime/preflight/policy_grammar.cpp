@@ -9,6 +9,7 @@
 
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/value/json_codec.h"
+#include "ir/value/json_reader.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::preflight {
@@ -149,9 +150,15 @@ class PolicyGrammar {
 }  // namespace
 
 std::vector<std::string> policy_faults(const Value& document, PolicyUse use) {
-  // The provider reports text that is no JSON, and accepts a repeated key.
   const Result<Value> decoded = document.kind() == ValueKind::String ? decode_json(document.as_string()) : document;
-  if (!decoded.ok()) return {};
+  if (!decoded.ok()) {
+    // The decoder also refuses a repeated key, which the provider accepts.
+    JsonReader reader(document.as_string());
+    if (reader.skip_value() && reader.peek() == JsonReader::Token::End) return {};
+    const std::string_view read = document.as_string().substr(0, reader.offset());
+    return {any(document.marks()) ? "it is not JSON"
+                                  : fmt::format("it is not JSON, from line {}", std::ranges::count(read, '\n') + 1)};
+  }
   return PolicyGrammar(use, any(document.deep_marks())).faults_of(*decoded);
 }
 
