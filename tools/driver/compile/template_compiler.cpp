@@ -1,10 +1,13 @@
 #include "tools/driver/compile/template_compiler.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/lower/standalone.h"
+#include "ir/diagnostics/lower.h"
 
 namespace pravo::driver {
 
@@ -17,6 +20,18 @@ struct Compiled {
   std::optional<Program> program;
 };
 
+// A script assigns its own variables, and those of its environment are written in capitals.
+std::string escape_advice(const SourceManager& sources, const Diagnostic& d) {
+  if (d.kind != diag::UndeclaredTemplateVariable.kind) return {};
+  const std::string_view text = sources.text(d.range.file);
+  const std::string_view name = sources.text(d.range);
+  const bool is_of_shell = std::ranges::none_of(name, [](char c) { return c >= 'a' && c <= 'z'; }) ||
+                           text.find(fmt::format("{}=", name)) != std::string_view::npos;
+  return is_of_shell && text.substr(0, d.range.begin).ends_with("${")
+             ? fmt::format("; for a variable of the shell, write `$${{{}}}`", name)
+             : "";
+}
+
 // A template's text may be secret, so a message says where, never what.
 std::unique_ptr<EvalError> first_error(const SourceManager& sources, const Diagnostics& diags, std::string_view name) {
   for (const Diagnostic& d : diags.all()) {
@@ -26,7 +41,7 @@ std::unique_ptr<EvalError> first_error(const SourceManager& sources, const Diagn
       LineColumn at = sources.position(d.range.file, d.range.begin);
       place += fmt::format(":{}:{}", at.line, at.column);
     }
-    return fail(EvalErrorKind::Value, fmt::format("{}: {}", place, d.message));
+    return fail(EvalErrorKind::Value, fmt::format("{}: {}{}", place, d.message, escape_advice(sources, d)));
   }
   return fail(EvalErrorKind::Value, fmt::format("cannot parse {}", name));
 }
