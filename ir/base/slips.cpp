@@ -31,4 +31,11 @@ bool is_slip(std::string_view written, std::string_view name, bool plurals) {
   return (in_word || one.size() == 2) && (is_moved(one, other) || is_moved(other, one));
 }
 
+bool is_misspelling(std::string_view written, std::string_view name) {
+  const auto folded = [](char c) {
+    return c == '-' ? '_' : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  };
+  return written != name && (std::ranges::equal(written, name, {}, folded, folded) || is_slip(written, name, false));
+}
+
 }  // namespace pravo

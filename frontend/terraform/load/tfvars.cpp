@@ -20,8 +20,11 @@
 #include "frontend/terraform/load/surplus_attributes.h"
 #include "frontend/terraform/load/test_inputs.h"
 #include "frontend/terraform/load/typeexpr.h"
+#include "ir/base/slips.h"
 #include "ir/base/unicode.h"
+#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/value/convert.h"
 
@@ -52,6 +55,7 @@ class ValueReader {
 
   std::map<NameId, InputValue> read(const std::vector<VarArgument>& arguments, const VariableAsker& ask) {
     gather(arguments);
+    report_misspelt_environment();
     if (ask) ask_for_missing(ask);
     // Only what wins in the end is looked at, so a wrong value that another one replaces is no fault.
     for (const auto& [name, given] : given_) evaluate(name, given);
@@ -100,6 +104,20 @@ class ValueReader {
       // One that is not declared is for another configuration.
       if (takes_undeclared_ || find(name) != nullptr)
         given_[name] = {VariableOrigin::Environment, {}, {}, std::string(text.substr(equals + 1))};
+      else
+        unread_environment_.push_back(std::move(name));
+    }
+  }
+
+  // A saved plan has its own values.
+  void report_misspelt_environment() {
+    if (is_static_ || unread_environment_.empty() || (options_.statics && !options_.statics->planned.empty())) return;
+    for (const auto& [id, variable] : variables_) {
+      const std::string_view name = names_.text(id);
+      for (const std::string& written : unread_environment_)
+        if (is_misspelling(written, name) && !given_.contains(std::string(name)))
+          diags_.emit(variable->header, diag::MisspeltInput, name, fmt::format("`{}{}`", kEnvironmentPrefix, written),
+                      fmt::format("{}{}", kEnvironmentPrefix, name));
     }
   }
 
@@ -299,6 +317,8 @@ class ValueReader {
                      ? diags_.emit({}, diag::UndeclaredVarOption, name).subject(std::string(name))
                      : diags_.emit(given.name_range, diag::UndeclaredVariableValue, name);
     if (!closest.empty()) built.help(fmt::format("did you mean `{}`?", closest));
+    // Unless a variable lacks this value, it is left over, or is there for another root.
+    if (closest.empty() || given_.contains(std::string(closest))) built.doubt(Doubt::Harmless);
   }
 
   void accept(const Variable& variable, const Value& given, Expr expr, SourceRange range, VariableOrigin origin) {
@@ -357,6 +377,7 @@ class ValueReader {
   bool takes_undeclared_ = false;
   std::map<NameId, const Variable*> variables_;
   std::map<std::string, Given> given_;
+  std::vector<std::string> unread_environment_;  // the names after `TF_VAR_` that are no variable
   std::deque<hcl::SyntaxTree> trees_;
   std::map<NameId, InputValue> values_;
 };

@@ -6,8 +6,11 @@
 #include <fmt/ranges.h>
 
 #include "frontend/terraform/load/files.h"
+#include "ir/base/slips.h"
 #include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/mistakes.h"
 #include "ir/value/convert.h"
 #include "tools/driver/check/unfinished_code.h"
 #include "tools/driver/compile/verdict.h"
@@ -29,11 +32,27 @@ Result<Value> converted_unit_input(const Value& value, const load::Variable& var
   return Value::unknown(type.without_optional());
 }
 
+// Terragrunt passes every input, and Terraform ignores those that are no variable.
+void report_misspelt_inputs(const Compilation& c, const RootEnvironment& environment,
+                            const repository::UnitInputs& unit, const frontend::Inputs& inputs, Diagnostics& diags) {
+  const std::vector<load::Variable>& variables = c.terraform().root().variables;
+  const auto name_of = [&](const load::Variable& variable) { return c.names.text(variable.name.id); };
+  for (const auto& [written, value] : unit.values) {
+    if (std::ranges::count(variables, written, name_of) > 0) continue;
+    for (const load::Variable& variable : variables)
+      if (const std::string_view name = name_of(variable);
+          is_misspelling(written, name) && !inputs.contains(variable.name.id) && !unit.values.contains(name))
+        diags.emit(variable.header, diag::MisspeltInput, name,
+                   fmt::format("the input `{}` of `{}`", written, environment.name), name);
+  }
+}
+
 // Adds the inputs of a Terragrunt unit, and an unknown value for each variable that something else may set.
 void add_further_inputs(const Compilation& c, const RootEnvironment& environment, frontend::Inputs& inputs,
                         Diagnostics& diags) {
   repository::UnitInputs further;
   if (!environment.unit.empty()) further = repository::read_unit_inputs(environment.unit);
+  report_misspelt_inputs(c, environment, further, inputs, diags);
   for (const std::string& name : environment.open_variables) further.values.emplace(name, Value::unknown());
   for (const load::Variable& variable : c.terraform().root().variables) {
     const auto given = further.values.find(c.names.text(variable.name.id));
@@ -62,6 +81,7 @@ Diagnostic input_fault(const Compilation& c, const RootOptions& options, const R
     d.kind = diag::PlanWouldFail.kind;
     d.severity = Severity::Warning;
     d.subject = d.message;
+    d.doubt = Doubt::None;
     d.message += fmt::format(" (with {})", describe_environment(environment));
   }
   if (environment.is_guessed && d.kind == diag::UndeclaredVariableValue.kind && d.help.empty() &&
