@@ -2,12 +2,12 @@
 
 #include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/committed_values.h"
-#include "tools/driver/check/conventions.h"
 #include "tools/driver/check/copied_files.h"
 #include "tools/driver/check/merge_variants.h"
 #include "tools/driver/check/partial_checkout.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/check/suppress.h"
+#include "tools/driver/check/syntax_lints.h"
 #include "tools/driver/check/terragrunt_files.h"
 #include "tools/driver/check/test_names.h"
 #include "tools/driver/check/uncertain_errors.h"
@@ -119,7 +119,7 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   if (compilation.is_specification()) return check_specification(root, options);
   // These two read syntax, which the compilation releases.
   if (is_readable_terraform(compilation)) {
-    check_conventions(compilation);
+    run_syntax_lints(compilation);
     check_test_names(compilation, &root.schemas);
   }
   compile_root(root, options, /*run_passes=*/true);

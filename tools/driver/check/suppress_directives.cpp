@@ -33,6 +33,7 @@ constexpr std::pair<std::string_view, DiagnosticKind> kTflintEquivalents[] = {
     {"terraform_unused_declarations", diag::UnusedVariable.kind},
     {"terraform_unused_declarations", diag::UnusedLocal.kind},
     {"terraform_unused_declarations", diag::UnusedData.kind},
+    {"terraform_unused_declarations", diag::UnusedProvider.kind},
     {"terraform_required_providers", diag::ProviderVersionArgument.kind},
     {"terraform_required_providers", diag::AssumedProvider.kind},
     {"terraform_required_providers", diag::IncompleteProviderRequirement.kind},

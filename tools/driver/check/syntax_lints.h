@@ -1,4 +1,5 @@
-// The optional rules on version constraints and types, which are those of tflint (docs/reference/checking.md).
+// The lints that need only the declarations of one module. Those that correspond to tflint's conventions are optional
+// (docs/reference/checking.md).
 #pragma once
 
 #include "tools/driver/compile/compile.h"
@@ -6,6 +7,6 @@
 namespace pravo::driver {
 
 // Of a loaded Terraform configuration that still has its syntax. Installed modules are not the user's to change.
-void check_conventions(Compilation& compilation);
+void run_syntax_lints(Compilation& compilation);
 
 }  // namespace pravo::driver

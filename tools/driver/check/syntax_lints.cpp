@@ -1,9 +1,11 @@
-#include "tools/driver/check/conventions.h"
+#include "tools/driver/check/syntax_lints.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include <fmt/format.h>
 #include <llvm/ADT/StringRef.h>
@@ -12,6 +14,7 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/mistakes.h"
 #include "tools/driver/check/lint_settings.h"
 #include "tools/driver/repository/pattern.h"
 
@@ -108,13 +111,41 @@ void require_variable_types(Compilation& c, const load::Module& module) {
     if (!variable.type_expr) c.diags.emit(variable.header, diag::UntypedVariable, c.names.text(variable.name.id));
 }
 
-struct Convention {
+void report_empty_object_types(Compilation& c, const load::Module& module) {
+  for (const load::Variable& variable : module.variables)
+    if (const Type& type = variable.type.type;
+        variable.type_expr && type.kind() == TypeKind::Object && type.elements().empty())
+      c.diags.emit(variable.type_expr.range(), diag::EmptyObjectType, c.names.text(variable.name.id));
+}
+
+void report_unused_providers(Compilation& c, const load::Module& module) {
+  // What has an error may have been dropped with its uses.
+  if (module.providers.empty() || c.diags.has_errors()) return;
+  std::set<std::pair<NameId, NameId>> used;
+  const auto use = [&](const std::optional<load::ProviderRef>& provider) {
+    if (provider) used.emplace(provider->local_name.id, provider->alias.id);
+  };
+  for (const load::Resource& resource : module.resources) use(resource.provider);
+  for (const load::Import& import : module.imports) use(import.provider);
+  for (const load::ModuleCall& call : module.calls)
+    for (const auto& [inner, outer] : call.providers) use(outer);
+  for (const load::ProviderConfig& provider : module.providers) {
+    if (!provider.alias.id.valid() || used.contains({provider.local_name.id, provider.alias.id})) continue;
+    const std::string name =
+        fmt::format("{}.{}", c.names.text(provider.local_name.id), c.names.text(provider.alias.id));
+    c.diags.emit(provider.header, diag::UnusedProvider, name).subject(name);
+  }
+}
+
+struct SyntaxLint {
   DiagnosticKind kind;
-  std::string_view tflint_rule;
+  std::string_view tflint_rule;  // of a convention; empty: the lint always applies
   void (*check)(Compilation&, const load::Module&);
 };
 
-constexpr Convention kConventions[] = {
+constexpr SyntaxLint kSyntaxLints[] = {
+    {diag::EmptyObjectType.kind, "", report_empty_object_types},
+    {diag::UnusedProvider.kind, "", report_unused_providers},
     {diag::MissingRequiredVersion.kind, "terraform_required_version", require_language_version},
     {diag::IncompleteProviderRequirement.kind, "terraform_required_providers", require_provider_versions},
     {diag::MissingModuleVersion.kind, "terraform_module_version", require_module_versions},
@@ -124,7 +155,7 @@ constexpr Convention kConventions[] = {
 
 }  // namespace
 
-void check_conventions(Compilation& compilation) {
+void run_syntax_lints(Compilation& compilation) {
   const load::Configuration& configuration = compilation.terraform();
   const std::string& root = configuration.root().canonical;
   const std::string installed = load::join_path(root, compilation.environment.get("TF_DATA_DIR", ".terraform"));
@@ -137,9 +168,9 @@ void check_conventions(Compilation& compilation) {
     if (module.files.empty() || repository::is_within(module.canonical, installed) ||
         repository::is_within(load::join_path(root, module.directory), installed))
       continue;
-    for (const Convention& convention : kConventions)
-      if (settings.is_enabled(module.canonical, diagnostic_id(convention.kind), convention.tflint_rule))
-        convention.check(compilation, module);
+    for (const SyntaxLint& lint : kSyntaxLints)
+      if (lint.tflint_rule.empty() || settings.is_enabled(module.canonical, diagnostic_id(lint.kind), lint.tflint_rule))
+        lint.check(compilation, module);
   }
 }
 
