@@ -50,6 +50,7 @@ class ReaderCheck {
   ReaderCheck(const StateSummary& reader, Compilation& compilation) : reader_(reader), compilation_(compilation) {}
 
   void check(const StateUse& read, const StateSummary& writer, const StateOutputs& outputs) {
+    check_environment(read, writer);
     const bool gets_sensitive = read.kind != StateUse::Kind::RemoteOutputs;
     std::set<std::string_view> named;
     for (const OutputUse& use : read.outputs) {
@@ -62,6 +63,21 @@ class ReaderCheck {
       }
     }
     if (read.kind == StateUse::Kind::RemoteState) report_unnamed(read, writer, outputs, named);
+  }
+
+  // An address that differs between environments maps them on purpose, so only a fixed one is reported.
+  void check_environment(const StateUse& read, const StateSummary& writer) {
+    const auto is_other_address = [&](const StateUse& other) {
+      return other.block == read.block && other.address.usual != read.address.usual;
+    };
+    if (read.environment.empty() || std::ranges::any_of(reader_.reads, is_other_address) ||
+        std::ranges::count(writer.environments, read.environment, &RootEnvironment::name) == 0)
+      return;
+    for (size_t i = 0; i < writer.environments.size(); ++i)
+      if (const std::string& name = writer.environments[i].name;
+          name != read.environment && writer.written[i].usual == read.address.usual)
+        compilation_.diags.emit(range_of(read.place), diag::OtherEnvironmentState, read.environment, read.block,
+                                with_environment(writer.directory, name));
   }
 
  private:
@@ -134,7 +150,8 @@ class ReaderCheck {
 }  // namespace
 
 bool is_about_other_state(std::string_view id) {
-  return id == diagnostic_id(diag::RemoteOutputMissing.kind) || id == diagnostic_id(diag::SecretFromOtherState.kind);
+  return id == diagnostic_id(diag::RemoteOutputMissing.kind) || id == diagnostic_id(diag::SecretFromOtherState.kind) ||
+         id == diagnostic_id(diag::OtherEnvironmentState.kind);
 }
 
 LinkedStates::LinkedStates(std::vector<StateSummary> summaries)

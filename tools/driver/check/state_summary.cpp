@@ -89,7 +89,10 @@ void add_state_reads(const Compilation& compilation, const std::vector<RootEnvir
         *compilation.program, summary.real,
         compilation.configuration->read_inputs(environment.variable_arguments(summary.real), nullptr, reported_before));
     shapes.fix_environment(environment.is_guessed ? environment.workspace : environment.fixed_workspace());
+    const size_t first = summary.reads.size();
     add_reads_of_shapes(compilation, shapes, summary);
+    for (size_t i = first; i < summary.reads.size() && !environment.is_guessed; ++i)
+      summary.reads[i].environment = environment.name;
   }
 }
 

@@ -44,6 +44,7 @@ struct StateUse {
   std::string block;
   FilePlace place;
   std::vector<OutputUse> outputs;
+  std::string environment{};  // of the reader, if it declares environments
 };
 
 struct StateSummary {
