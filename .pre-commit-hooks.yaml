@@ -7,7 +7,16 @@
   args: [./...]
   # A change in a module can cause a finding in any of its callers, so the changed files do not select what is checked.
   pass_filenames: false
-  files: (\.(tf|tfvars|tftest|tfmock)(\.json|\.hcl)?|\.cue|(^|/)pravoc\.hcl|(^|/)[^/]*baseline[^/]*\.json)$
+  files: &checked (\.(tf|tfvars|tftest|tfmock)(\.json|\.hcl)?|\.cue|(^|/)pravoc\.hcl|(^|/)[^/]*baseline[^/]*\.json)$
+
+- id: pravoc-gate
+  name: pravoc check -fail-on=mistake
+  description: Fail for the errors, failures and mistakes of every root module and specification of the repository
+  language: system
+  entry: pravoc check
+  args: [-fail-on=mistake, ./...]
+  pass_filenames: false
+  files: *checked
 
 - id: pravoc-fmt
   name: pravoc fmt
