@@ -9,6 +9,7 @@ import sys
 import urllib.parse
 from xml.etree import ElementTree
 
+import jsonschema
 from harness import expect, main, peers
 from lint_repository import GIVEN_PASSWORD, LEAK, Repository, call, variables
 
@@ -34,10 +35,6 @@ FILES = {
 def schema_validator():
     if not SCHEMA.exists():
         peers.skip("the SARIF schema is not installed (tools/dev peers)")
-    try:
-        import jsonschema
-    except ImportError:
-        peers.skip("the Python module jsonschema is not installed (python3-jsonschema)")
     schema = json.loads(SCHEMA.read_text())
     return jsonschema.validators.validator_for(schema)(schema)
 

@@ -5,7 +5,7 @@ import re
 import sys
 
 from harness import expect, expect_equal, main, peers
-from lint_repository import Repository, call
+from lint_repository import GIVEN_PASSWORD, Repository, call
 from secret_fixtures import block, schema_file
 
 AWS = "registry.terraform.io/hashicorp/aws"
@@ -65,12 +65,11 @@ def names(parent):
 def releases(parent):
     """A plural, and a write-only argument, count as mistakes only where the release cannot explain them."""
     text = BOOT + instance("tag = {}\nuser_data_wo = var.boot")
-    close, earlier, later = ["misspelt-argument tags", "unknown-write-only"], ["unknown-write-only"], [
-        "assumed-write-only"]
-    for constraint, wanted in [(">= 1", close), (f"~> {MAJOR}.0.0", close), (f"~> {MAJOR - 1}.0", earlier),
-                               (f"< {MAJOR}", earlier), (f"> {INDEXED}", later), (f"~> {MAJOR + 1}.0", later)]:
+    proved, later = ["misspelt-argument tags", "unknown-write-only"], ["assumed-write-only"]
+    for constraint, wanted in [(">= 1", []), (f"~> {MAJOR}.0.0", proved), (f"~> {MAJOR - 1}.0", proved),
+                               (f"< {MAJOR}", proved), (f"> {INDEXED}", []), (f"~> {MAJOR + 2}.0", later)]:
         expect_equal(constraint, found(parent, requires(constraint) + text), wanted)
-    for version, wanted in [(INDEXED, close), (f"{MAJOR - 1}.1.0", earlier), (f"{MAJOR}.999.0", later)]:
+    for version, wanted in [(INDEXED, proved), (f"{MAJOR - 1}.1.0", proved), (f"{MAJOR}.999.0", [])]:
         files = {"main.tf": text, ".terraform.lock.hcl": block(f'provider "{AWS}"', version=f'"{version}"')}
         expect_equal(f"locked at {version}", found(parent, files), wanted)
     beta = BOOT + block('resource "google_storage_bucket" "a"', provider="google-beta", key_wo="var.boot")
@@ -81,38 +80,56 @@ def releases(parent):
                  found(parent, {"main.tf": instance('amii = "a"'), "s.json": schemas}, "-schemas", "s.json"), [])
 
 
+def verdicts(parent, text):
+    """`M` for each mistake of the index, and `n` for each note."""
+    return "".join("n" if d["code"] == "possible-mismatch" else "M" for d in Repository(parent, text).report()["diagnostics"]
+                   if d["code"] in IDS | {"schema-mismatch", "possible-mismatch"})
+
+
 def mismatches(parent):
-    """How many of these releases prove each mistake: a pinned one, an allowed one, and two that may not fit."""
-    constraints = [requires(INDEXED), requires(f"~> {MAJOR}.0"), requires(f"~> {MAJOR - 1}.0"), ""]
+    """With a pinned release, an ended major version, the current one, and no constraint."""
+    constraints = [requires(INDEXED), requires(f"~> {MAJOR - 1}.0"), requires(f"~> {MAJOR}.0"), ""]
     dynamic = 'dynamic "root_block_device" {\nfor_each = []\ncontent {}\n}\n'
-    for text, proving in [
-        (instance("") + block('output "o"', value="aws_instance.web.arnn"), 4),
-        (instance("count = 1") + block('output "o"', value="aws_instance.web[*].pubilc_ip"), 4),
-        ('resource "aws_iam_role" "a" {}\n', 2), (instance("ebs_block_device {}"), 2), (instance('arn = "a"'), 2),
-        (instance("tags {}"), 2), (instance("root_block_device = {}"), 2), (instance("root_block_device {}\n" * 2), 2),
-        (instance('ami = ["a"]'), 2), (instance('root_block_device { volume_size = "big" }'), 2),
-        ('resource "aws_novelty" "a" {}\n', 1), (instance("novelty = 1"), 1),
-        (instance("") + block('output "o"', value="aws_instance.web.novelty"), 1),
-        (instance(dynamic * 2 + 'arn = null\nami = 1\nmonitoring = "true"\ntags = { a = 1 }'), 0),
-        ('resource "aws_iam_role" "a" { assume_role_polcy = "a" }\n', 0),
-        ('resource "aws_security_group" "a" {\ningress { from_port = 1 }\negress = []\n}\n', 0),
+    slips = [instance("") + block('output "o"', value=f"aws_instance.web.{name}") for name in ("arnn", "ran", "di")] + [
+        instance("count = 1") + block('output "o"', value="aws_instance.web[*].pubilc_ip"),
+        'resource "aws_iam_role" "a" { assume_role_polcy = "a" }\n']
+    others = ['resource "aws_iam_role" "a" {}\n', instance("ebs_block_device {}"), instance('arn = "a"'),
+              instance("tags {}"), instance("root_block_device = {}"), instance("root_block_device {}\n" * 2),
+              instance('ami = ["a"]'), instance('root_block_device { volume_size = "big" }'),
+              'resource "aws_novelty" "a" {}\n', instance("novelty = 1"),
+              instance("") + block('output "o"', value="aws_instance.web.novelty")]
+    valid = [instance(dynamic * 2 + 'arn = null\nami = 1\nmonitoring = "true"\ntags = { a = 1 }'),
+             'resource "aws_security_group" "a" {\ningress { from_port = 1 }\negress = []\n}\n']
+    for texts, wanted in (slips, "MMMM"), (others, "MMnn"), (valid, ["", "", "", ""]):
+        for text in texts:
+            expect_equal(text, [verdicts(parent, one + text) for one in constraints], list(wanted))
+
+
+def providers(parent):
+    for source, version, kind in [
+        ("hashicorp/helm", "~> 2.0", "helm_release"), ("hashicorp/azuread", "~> 2.0", "azuread_group"),
+        ("integrations/github", "~> 5.0", "github_repository"), ("cloudflare/cloudflare", "2.8.0", "cloudflare_zone"),
+        ("cyrilgdn/postgresql", "1.25.0", "postgresql_role"), ("hashicorp/azurerm", "3.50.0", "azurerm_resource_group"),
     ]:
-        counts = [[row[0] for row in Repository(parent, one + text).findings()].count("schema-mismatch")
-                  for one in constraints]
-        expect_equal(text, counts, [1] * proving + [0] * (4 - proving))
+        requirement = requires(f'{version}", source = "{source}', source.split("/")[1])
+        expect_equal(kind, verdicts(parent, requirement + block(f'resource "{kind}" "a"', novelty="1")), "M")
+    secret = GIVEN_PASSWORD[:GIVEN_PASSWORD.index("resource")] + block(
+        'resource "azurerm_key_vault_secret" "a"', name='"a"', key_vault_id='"a"', value="var.password")
+    for version, is_behind in ("3.116.0", True), ("4.30.0", False):
+        finding, = Repository(parent, requires(version, "azurerm") + secret).diagnostics("secret-in-state")
+        expect_equal(f"the advice for {version}", "major version 3, so upgrade" in finding["detail"], is_behind)
 
 
 def other_releases(parent):
     def indexed(text):
         return [row[0] for row in Repository(parent, text).findings() if row[0] in IDS | {"schema-mismatch"}]
 
-    function = 'resource "aws_lambda_function" "f"'
-    earlier, minor, major = (requires(pin) for pin in (f"{MAJOR - 1}.100.0", f"{MAJOR}.999.0", f"~> {MAJOR + 1}.0"))
-    for text, counts in [(block(function), [2, 2, 2]), (block(function, role='"r"'), [0, 1, 1]),
-                         (block(function, role='"r"', novelty="1"), [0, 0, 0]), (instance('arn = "a"'), [0, 1, 0]),
-                         (instance('instance_initiated_shutdown_behaviour = "stop"'), [1, 1, 0]),
-                         (instance('instance_tpye = "a"'), [1, 1, 1])]:
-        expect_equal(text, [len(indexed(pin + text)) for pin in (earlier, minor, major)], counts)
+    removed, added = instance("cpu_core_count = 1"), instance('region = "a"')
+    for constraint, wanted in [("~> 5.0", ["", "M"]), (INDEXED, ["M", ""]), ("~> 6.0", ["n", ""]),
+                               (f">= 5.0, <= {INDEXED}", ["n", ""]), ("~> 2.0", ["", ""])]:
+        expect_equal(constraint, [verdicts(parent, requires(constraint) + text) for text in (removed, added)], wanted)
+    note, = Repository(parent, requires("~> 6.0") + instance("novelty = 1")).diagnostics("possible-mismatch")
+    expect("the note names the release", INDEXED in note["summary"] and note["class"] == "unchecked", note)
     request = BOOT + block('resource "tls_cert_request" "r"', private_key_pem_wo="var.boot",
                            private_key_pem_wo_version="1")
     for pin in ("", requires(">= 4.3", "tls")):
@@ -164,7 +181,7 @@ def outputs(parent):
 
 
 def exit_codes_and_fixes(parent):
-    text = (BOOT + KEY + 'resource "aws_sqs_qeueu" "jobs" {}\n' + block('output "key"', value=SECRET) +
+    text = (requires(INDEXED) + BOOT + KEY + 'resource "aws_sqs_qeueu" "jobs" {}\n' + block('output "key"', value=SECRET) +
             instance('amii = "a"\nuser_data_wo = var.boot'))
     work = Repository(parent, text)
     expect_equal("all four", {row[0] for row in work.findings()} & IDS, IDS - {"assumed-write-only"})
@@ -178,7 +195,7 @@ def exit_codes_and_fixes(parent):
 
 
 def body(parent):
-    for test in names, releases, mismatches, other_releases, write_only, outputs, exit_codes_and_fixes:
+    for test in names, releases, mismatches, providers, other_releases, write_only, outputs, exit_codes_and_fixes:
         test(parent)
 
 

@@ -30,10 +30,10 @@ def body(top):
         run(repository, "git", "init")
     commit(hooks, {".pre-commit-hooks.yaml": (SOURCE / ".pre-commit-hooks.yaml").read_text()})
     guide = (SOURCE / "docs/reference/ci.md").read_text()
-    strict = re.search(r"```yaml\n(# \.pre-commit-config.*?)```", guide, re.S)[1]
-    strict = strict.replace("URL_OF_THE_PRAVO_REPOSITORY", str(hooks.path))
-    strict = strict.replace("COMMIT", repr(run(hooks, "git", "rev-parse", "HEAD").stdout.strip()))
-    user.write({".pre-commit-config.yaml": strict[:strict.index("        args:")]})
+    gate = re.search(r"```yaml\n(# \.pre-commit-config.*?)```", guide, re.S)[1]
+    gate = gate.replace("URL_OF_THE_PRAVO_REPOSITORY", str(hooks.path))
+    gate = gate.replace("COMMIT", repr(run(hooks, "git", "rev-parse", "HEAD").stdout.strip()))
+    user.write({".pre-commit-config.yaml": gate.replace("pravoc-gate", "pravoc-check")})
     run(user, pre_commit, "install")
 
     answer = commit(user, {"-a b.tf": 'variable "a" {\ndefault=1\n}\n', "x.tf.json": "{}", "m/main.tf": variables("m"),
@@ -47,8 +47,11 @@ def body(top):
     answer = commit(user, {"m/main.tf": variables("m") + LEAK.replace("ephemeral = true",
                                                                       'ephemeral = true\n  default   = ""')})
     expect("a leak stops the commit", answer.returncode == 1 and "ephemeral-in-resource" in answer.stderr, answer)
-    answer = commit(user, {"m/main.tf": variables("m", "n"), ".pre-commit-config.yaml": strict})
-    expect("the guide's configuration is strict", answer.returncode == 1 and "unused-variable" in answer.stderr, answer)
+    mistake = variables("m") + 'output "o" {\n  value = { a = 1, a = 2 }\n}\n'
+    expect("a mistake passes without a gate", commit(user, {"m/main.tf": mistake}).returncode == 0, "")
+    answer = commit(user, {"m/main.tf": mistake + variables("n"), ".pre-commit-config.yaml": gate})
+    expect("the guide's hook is a gate", answer.returncode == 1 and "[repeated-key]" in answer.stderr, answer)
+    expect("advice passes it", commit(user, {"m/main.tf": variables("m", "n")}).returncode == 0, "")
 
 
 if __name__ == "__main__":

@@ -33,6 +33,14 @@ class BeforeInit(WorkspaceTest):
                 self.assertEqual((wanted - labels, unwanted & labels), (set(), set()))
         self.assertEqual(self.complete(BACKEND % ("oss", "|")), {})
 
+    def test_completion_follows_the_release(self):
+        self.start({})
+        for version, has_region in ("~> 5.0", False), ("~> 6.0", True):
+            requirement = 'terraform {\n  required_providers {\n    aws = { version = "%s" }\n  }\n}\n' % version
+            labels = self.complete(requirement + INSTANCE % "|")
+            self.assertEqual(("region" in labels, "cpu_core_count" in labels), (has_region, not has_region))
+        self.assertIn("chart", self.complete('resource "helm_release" "a" {\n  |\n}\n'))
+
     def test_required_arguments_come_first(self):
         self.start({})
         items = self.complete('resource "aws_subnet" "a" {\n  |\n}\n')

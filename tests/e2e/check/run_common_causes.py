@@ -1,0 +1,66 @@
+#!/usr/bin/env python3
+"""A failure inside a module is one finding, which stands at the caller's argument and names its roots."""
+import unittest
+
+from project_case import ProjectCase, block
+
+ACCESS = 'variable "teams" {}\nvariable "groups" {}\n' + "".join(
+    block(f'resource "terraform_data" "{name}"', "for_each = toset(var.teams)", "input = var.groups[each.key]")
+    for name in ("reader", "writer"))
+
+
+def caller(groups, source="../../modules/access", comment=""):
+    return block('module "access"', f'source = "{source}"', 'teams = ["billing"]', f"groups = {groups} {comment}")
+
+
+class CommonCauses(ProjectCase):
+    def setUp(self):
+        super().setUp()
+        (self.path / ".git").mkdir()
+        self.write({"modules/access/main.tf": ACCESS, "live/north/main.tf": caller("{ billing = 1 }"),
+                    "live/south/main.tf": caller("{ sales = 1 }")})
+
+    def failures(self, *arguments):
+        return [(d["range"]["filename"], d["range"]["start"]["line"],
+                 {root["directory"]: root["environments"] for root in d["roots"]})
+                for d in self.json("check", "-json", *arguments, "./...")["diagnostics"] if d["class"] == "failure"]
+
+    def test_the_argument_of_one_caller(self):
+        self.assertEqual(self.failures(), [("live/south/main.tf", 4, {"live/south": []})])
+        self.says("check ./...", "billing", "modules/access/main.tf:5", "modules/access/main.tf:9", "root `live/south`")
+        result, = self.json("check", "-format=sarif", "./...")["runs"][0]["results"]
+        self.assertEqual(result["properties"],
+                         {"class": "failure", "roots": [{"directory": "live/south", "environments": []}]})
+
+    def test_through_a_wrapper(self):
+        self.write({"modules/outer/main.tf": 'variable "g" {}\n' + caller("var.g", "../access"),
+                    "live/south/main.tf": block('module "o"', 'source = "../../modules/outer"', "g = {}")})
+        self.assertEqual(self.failures(), [("live/south/main.tf", 3, {"live/south": []})])
+
+    def test_several_callers_leave_it_in_the_module(self):
+        self.write("live/north/main.tf", caller("{ sales = 2 }"))
+        for name, _, roots in self.failures():
+            self.assertEqual((name, roots), ("modules/access/main.tf", {"live/north": [], "live/south": []}))
+        self.says("check ./...", "live/north/main.tf:4", "live/south/main.tf:4")
+
+    def test_environments(self):
+        self.write({"live/south/main.tf": 'variable "g" {}\n' + caller("var.g"), "live/south/dev.tfvars": "g = {}\n",
+                    "live/south/test.tfvars": "g = { billing = 1 }\n", "live/south/prod.tfvars": "g = {}\n"})
+        self.assertEqual(self.failures(), [("live/south/main.tf", 5, {"live/south": ["dev", "prod"]})])
+
+    def test_a_comment_may_stand_at_either_place(self):
+        comment = "# pravoc:ignore plan-would-fail"
+        self.write("live/south/main.tf", caller("{}", comment=comment))
+        self.assertEqual(self.failures(), [])
+        self.write({"live/south/main.tf": caller("{}"),
+                    "modules/access/main.tf": ACCESS.replace("[each.key]", "[each.key] " + comment)})
+        self.assertEqual(self.failures(), [])
+
+    def test_a_baseline_names_the_place_that_fails(self):
+        self.pravoc("check", "-baseline=b.json", "-update-baseline", "./...")
+        self.assertIn('"directory": "modules/access"', self.read("b.json"))
+        self.assertEqual(self.failures("-baseline=b.json"), [])
+
+
+if __name__ == "__main__":
+    unittest.main()
