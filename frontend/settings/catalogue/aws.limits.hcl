@@ -142,13 +142,6 @@ must_hold "launch-template-user-data-size" {
   message   = "user data can have at most 16 KB before it is encoded"
 }
 
-must_hold "origin-access-control-name" {
-  targets   = ["aws_cloudfront_origin_access_control.name"]
-  severity  = "warning"
-  condition = length(value) <= 64
-  message   = "the name of an origin access control can have at most 64 characters"
-}
-
 must_hold "txt-string-size" {
   targets   = ["aws_route53_record.records"]
   severity  = "warning"

@@ -8,6 +8,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "frontend/hcl/parse.h"
+#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/mistakes.h"
 
 namespace pravo::load {
@@ -39,20 +40,23 @@ class RepeatedKeySearch {
       const hcl::NodeKind kind = tree_.kind(key);
       const llvm::StringRef written = sources_.text(tree_.range(key));
       if (kind == hcl::NodeKind::Name)
-        add(literals, written, key);
+        add(literals, written, item);
       else if (std::string text; kind == hcl::NodeKind::Template && hcl::literal_text(sources_, tree_, key, &text))
-        add(literals, texts_.emplace_back(std::move(text)), key);
+        add(literals, texts_.emplace_back(std::move(text)), item);
       else if (is_repeatable(key))
-        add(expressions, written, key);
+        add(expressions, written, item);
     }
     texts_.clear();
   }
 
-  void add(Keys& keys, llvm::StringRef text, hcl::NodeId key) {
-    const auto [earlier, is_new] = keys.try_emplace(text, key);
+  void add(Keys& keys, llvm::StringRef text, hcl::NodeId item) {
+    const auto [earlier, is_new] = keys.try_emplace(text, item);
     if (is_new) return;
-    diags_.emit(tree_.range(key), diag::RepeatedKey).note(tree_.range(earlier->second), "the earlier one is here");
-    earlier->second = key;
+    const hcl::NodeId other = std::exchange(earlier->second, item);
+    const auto value_of = [&](hcl::NodeId one) { return sources_.text(tree_.range(tree_.child(one, 1))); };
+    diags_.emit(tree_.range(tree_.child(item, 0)), diag::RepeatedKey)
+        .note(tree_.range(tree_.child(other, 0)), "the earlier one is here")
+        .doubt(value_of(item) == value_of(other) ? Doubt::Harmless : Doubt::None);
   }
 
   // A function such as `uuid` has another result each time.

@@ -318,7 +318,7 @@ class ValueReader {
                      : diags_.emit(given.name_range, diag::UndeclaredVariableValue, name);
     if (!closest.empty()) built.help(fmt::format("did you mean `{}`?", closest));
     // Unless a variable lacks this value, it is left over, or is there for another root.
-    if (closest.empty() || given_.contains(std::string(closest))) built.doubt(Doubt::Harmless);
+    if (!is_misspelling(name, closest) || given_.contains(std::string(closest))) built.doubt(Doubt::Harmless);
   }
 
   void accept(const Variable& variable, const Value& given, Expr expr, SourceRange range, VariableOrigin origin) {

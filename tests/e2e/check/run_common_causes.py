@@ -37,6 +37,14 @@ class CommonCauses(ProjectCase):
                     "live/south/main.tf": block('module "o"', 'source = "../../modules/outer"', "g = {}")})
         self.assertEqual(self.failures(), [("live/south/main.tf", 3, {"live/south": []})])
 
+    def test_many_arguments_leave_it_at_the_call(self):
+        self.write({"modules/access/main.tf": "".join(f'variable "{name}" {{}}\n' for name in "abc") + block(
+            'resource "terraform_data" "a"', "count = 1", "input = cidrsubnet(var.a, var.b, var.c)"),
+            "live/north/main.tf": "", "live/south/main.tf": block(
+                'module "m"', 'source = "../../modules/access"', 'a = "10.0.0.0/8"', "b = 1", "c = count.index + 9",
+                "count = 1")})
+        self.assertEqual(self.failures(), [("live/south/main.tf", 1, {"live/south": []})])
+
     def test_several_callers_leave_it_in_the_module(self):
         self.write("live/north/main.tf", caller("{ sales = 2 }"))
         for name, _, roots in self.failures():

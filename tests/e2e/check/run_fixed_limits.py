@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The fixed limits of the clouds: `check` accepts the last valid value of each rule, and reports the first invalid one."""
+"""The fixed limits of the clouds: `check` accepts the last valid value, and reports the first invalid one."""
 import json
 import re
 import unittest
@@ -45,11 +45,11 @@ LIMITS = {
     "user-policy-size": ("aws_iam_user_policy", "policy", *sized_policy(2048)),
     "bucket-policy-size": ("aws_s3_bucket_policy", "policy", *sized_policy(20480, Principal="*")),
     "lambda-description-size": ("aws_lambda_function", "description", *sized(256)),
-    "lambda-environment-size": ("aws_lambda_function", "environment", *(variables({"A": text}) for text in sized(4095))),
+    "lambda-environment-size": ("aws_lambda_function", "environment",
+                                *(variables({"A": text}) for text in sized(4095))),
     "parameter-size": ("aws_ssm_parameter", "insecure_value", *sized(8192)),
     "standard-parameter-size": ("aws_ssm_parameter", "insecure_value", *sized(4096), {"tier": "Standard"}),
     "launch-template-user-data-size": ("aws_launch_template", "user_data", *sized(21848)),
-    "origin-access-control-name": ("aws_cloudfront_origin_access_control", "name", *sized(64)),
     "txt-string-size": ("aws_route53_record", "records", ["a" * 255 + '""' + "a" * 255], ["a" * 256], {"type": "TXT"}),
     "google-label-text": ("google_storage_bucket", "labels", {"cost_centre": "größe-1"}, {"team": "Platform"}),
     "google-identity-pool-display-name": ("google_iam_workload_identity_pool", "display_name", *sized(32)),
@@ -88,10 +88,12 @@ class FixedLimits(ProjectCase):
     def test_a_policy_that_is_not_json(self):
         finding, = self.refused("aws_iam_policy", {"policy": json.dumps(POLICY, indent=1)[:-2] + ",\n}"})
         self.assertIn("it is not JSON", finding["summary"])
-        self.assertEqual(self.refused("aws_iam_policy", {"policy": '{"Version": "2012-10-17",' + json.dumps(POLICY)[1:]}), [])
+        repeated_key = '{"Version": "2012-10-17",' + json.dumps(POLICY)[1:]
+        self.assertEqual(self.refused("aws_iam_policy", {"policy": repeated_key}), [])
 
     def test_no_secret_is_quoted(self):
-        self.write({"secret.tf": 'variable "a" { sensitive = true }\n', "terraform.tfvars": f'a = "{"canary" * 2000}"\n'})
+        self.write({"secret.tf": 'variable "a" { sensitive = true }\n',
+                    "terraform.tfvars": f'a = "{"canary" * 2000}"\n'})
         self.assertNotIn("canary", str(self.refused("aws_ssm_parameter", {"value": "${var.a}"})[0]))
 
 

@@ -10,6 +10,8 @@ CLASSES = ["error", "failure", "mistake", "secret", "advice", "unchecked"]
 REMOTE = block('module "label"', 'source = "git::https://example.com/label.git"')
 SLIP = block('resource "random_string" "suffix"', "length = 6", "sepcial = false")
 FAILING = block('resource "terraform_data" "a"', 'for_each = toset(["b"])', "input = { a = 1 }[each.key]")
+BACKEND = block("terraform", 'backend "local" {}')
+REQUIRED = 'variable "name" {}\n'
 STAYING = block('resource "random_password" "a"', "length = 8")
 EXAMPLES = {
     "error": ("undeclared-variable", block('output "o"', "value = var.none")),
@@ -105,11 +107,40 @@ class Gate(ProjectCase):
         self.pravoc("validate")
         self.pravoc("check")
 
+    def test_a_repeated_key_is_a_mistake_if_it_loses_a_value(self):
+        for second, name in ("1", "advice"), ("2", "mistake"):
+            self.write(block('output "o"', f"value = {{ a = 1, a = {second} }}"))
+            self.assertEqual(self.classes(), {"repeated-key": name})
+
+    def test_a_lacking_value_is_a_failure_unless_values_come_from_elsewhere(self):
+        module = "".join(f'variable "{name}" {{}}\n' for name in "abc") + block('output "o"', "value = [var.a, var.b, var.c]")
+        self.write({"main.tf": module, "dev.tfvars": "a = 1\nb = 1\nc = 1\n", "prod.tfvars": "a = 2\nb = 2\n"})
+        self.assertEqual(self.classes(), {"environment-lacks-value": "failure"})
+        self.write(module + 'variable "image" {}\n' + block('output "image"', "value = var.image"))
+        self.assertEqual(self.classes(), {"environment-lacks-value": "advice"})
+
+    def test_a_first_plan_fails_only_a_root_without_a_state(self):
+        module = block('resource "terraform_data" "a"') + block(
+            'resource "terraform_data" "b"', "for_each = toset([terraform_data.a.id])")
+        for backend, name in ("", "failure"), (BACKEND, "advice"):
+            self.write(module + backend)
+            self.assertEqual(self.classes(), {"instances-unknown": name})
+
+    def test_what_depends_on_a_caller_fails_only_a_root(self):
+        token = block('data "aws_ecr_authorization_token" "t"')
+        for value, code, in_module in (("data.aws_ecr_authorization_token.t.password", "likely-sensitive-output", "advice"),
+                                       ('file("boot.sh")', "missing-file", "unchecked"),
+                                       ('file("${path.module}/boot.sh")', "missing-file", "failure")):
+            module = token + block('output "o"', f"value = {value}")
+            for more, name in ("", "failure"), (REQUIRED, in_module), (REQUIRED + BACKEND, "failure"):
+                self.write(module + more)
+                self.assertEqual(self.classes()[code], name, module + more)
+
     def test_empty_defaults_count_only_with_a_sign_of_a_root(self):
         module = block('variable "zones"', "default = []") + block('output "first"', "value = var.zones[0]")
         self.write(module)
         self.pravoc("check", "-fail-on=mistake")
-        self.write(module + block("terraform", 'backend "local" {}'))
+        self.write(module + BACKEND)
         self.pravoc("check", "-fail-on=mistake", code=1)
 
 

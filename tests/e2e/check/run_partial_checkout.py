@@ -46,6 +46,9 @@ def submodules(top):
         repository.write("shared/README", "checked out")
         repository.run("check", code=1)
     repository.remove("shared/README")
+    for name, wanted in ("shared/boot.sh", []), ("shared-too/boot.sh", [("missing-file", "main.tf", 1)]):
+        repository.write(f'output "o" {{ value = file("{name}") }}\n')
+        expect_equal(name, repository.findings(), wanted)
     repository.write(CALL % "./shared-too" + variables("name"))
     repository.says("check", "module-directory-missing", code=1)
 

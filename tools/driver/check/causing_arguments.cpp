@@ -78,6 +78,8 @@ std::vector<SourceRange> find_causing_arguments(const Program& program, const st
     out.clear();
     for (const InstId argument : uses)
       if (is_own_code(caller)) out.push_back(caller.use_range(argument, 0));
+    // A collection and its key are one cause, but to blame one of many arguments would be a guess.
+    if (out.size() > 2) out.insert(out.begin(), calls[depth]->range);
   }
   return out;
 }

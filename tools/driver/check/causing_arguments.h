@@ -12,7 +12,8 @@ namespace pravo::driver {
 std::vector<const ModuleCallInfo*> calls_leading_to(const Program& program, const std::string& address);
 
 // The module arguments in the user's own code that the expression at `range` depends on, in the order of their use.
-// Where a caller only passes on its own variable, its caller's argument counts.
+// Where a caller only passes on its own variable, its caller's argument counts. If there are more than two, the call
+// comes first.
 std::vector<SourceRange> find_causing_arguments(const Program& program, const std::string& address, SourceRange range);
 
 }  // namespace pravo::driver

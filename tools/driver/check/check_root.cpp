@@ -19,6 +19,7 @@
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/verdict.h"
 #include "tools/driver/repository/libraries.h"
+#include "tools/driver/repository/roles.h"
 
 namespace pravo::driver {
 
@@ -62,6 +63,7 @@ void check_specification(CheckedRoot& root, const RootOptions& options) {
     find_uncertain_errors(*variant, options.directory);
     if (const auto rules = check_preflight(*variant, options.directory))
       check_with_values(root, *variant, options, *rules);
+    variant->circumstances.may_be_deployed = repository::facts_of_specification(options.directory).has_own_state;
     variant->circumstances.is_also_called = options.is_also_called;
     apply_verdicts(*variant);
   }
@@ -108,6 +110,10 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   Circumstances& circumstances = compilation.circumstances;
   if (root->library)
     circumstances.library = options.as_module ? Circumstances::Library::Declared : Circumstances::Library::Guessed;
+  const load::Module& module = compilation.terraform().root();
+  circumstances.may_be_module = options.variables.empty() && !repository::has_sign_of_root(module);
+  circumstances.may_be_deployed =
+      repository::facts_of_module(module, module.canonical).has_own_state || !compilation.unit_directories.empty();
   find_absent_modules(compilation);
   circumstances.uninstalled_modules = merge_uninstalled_modules(compilation);
   return root;

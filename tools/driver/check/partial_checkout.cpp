@@ -13,28 +13,10 @@
 #include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/compile/work_tree.h"
-#include "tools/driver/repository/pattern.h"
 
 namespace pravo::driver {
 
 namespace {
-
-// The submodule that holds `path` and has no files, as `.gitmodules` names it; else empty.
-std::string absent_submodule(const std::string& path, const std::string& top) {
-  const std::string list = load::join_path(top, ".gitmodules");
-  if (top.empty() || load::file_kind(list) != load::FileKind::Regular) return {};
-  const std::string text = load::read_file(list).text;
-  for (llvm::StringRef rest = text; !rest.empty(); rest = rest.split('\n').second) {
-    const auto [key, value] = rest.split('\n').first.split('=');
-    if (key.trim() != "path") continue;
-    std::string name = value.trim().trim('"').str();
-    const std::string directory = load::join_path(top, name);
-    if (std::error_code ignored;
-        repository::is_within(path, directory) && load::directory_entries(directory, ignored).empty())
-      return name;
-  }
-  return {};
-}
 
 // The call whose package holds `path` and is not downloaded yet; else empty.
 std::string absent_package(const std::string& path, const load::Module& root) {

@@ -55,6 +55,9 @@ class ValueCheck {
       if (set.is_known && !set.has_errors) evaluate(set, rules);
     }
     take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::inspect, this)), nullptr);
+    for (const ValueSet& set : sets)
+      if (c_.circumstances.may_be_module && !set.environment && set.complete && set.is_known && !set.has_errors)
+        confirm_leaks_as_root(set);
     if (secrets_ == nullptr && findings_.has(diag::PlanWouldFail.kind)) findings_.note_rejected(rejected_by_validate());
     if (!complete_ || !offline_->is_complete()) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
     return {std::move(findings_), std::move(obstacles_)};
@@ -92,8 +95,23 @@ class ValueCheck {
     }
     if (!set.complete) return;
     for (const Diagnostic& d : outcome.failures.all()) findings_.confirm(d, &set);
+    confirm_leaks(set);
+  }
+
+  void confirm_leaks(const ValueSet& set) {
     for (const Diagnostic& leak : leaks_with_inputs(c_, root_.directory, set.values))
       findings_.confirm(leak, leak, &set);
+  }
+
+  // Only a root can show a secret in an output, and in a root the empty defaults do count.
+  void confirm_leaks_as_root(ValueSet set) {
+    const auto is_leak = [](const Diagnostic& d) { return d.kind.has(diag::kSensitiveLeak); };
+    const auto is_open = [](const auto& one) { return !one.second.is_known() && !any(one.second.marks()); };
+    if (std::ranges::none_of(errors_that_need_values(c_), is_leak) || std::erase_if(set.values, is_open) == 0) return;
+    const PartialEvaluation::Outcome outcome = evaluation_.with_values(root_inputs(set), set.workspace, {});
+    for (const Diagnostic& d : outcome.failures.all())
+      if (d.kind == diag::SensitiveOutputValue.kind) findings_.confirm(d, &set);
+    confirm_leaks(set);
   }
 
   void inspect(const runtime::EvaluatedInstance& instance) {

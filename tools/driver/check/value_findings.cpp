@@ -149,7 +149,7 @@ bool ValueFindings::is_explained(SourceRange range) const {
 }
 
 void ValueFindings::find_cause(Diagnostic& d) const {
-  constexpr size_t kMostArguments = 3;
+  constexpr size_t kMostArguments = 5;
   if (!d.range.valid()) return;
   std::vector<SourceRange> arguments;
   if (has_cause(d.kind) && d.severity != Severity::Error)
@@ -159,7 +159,7 @@ void ValueFindings::find_cause(Diagnostic& d) const {
     d.notes.push_back({d.range, is_quirk(d.kind) ? "it happens here" : "it fails here"});
   if (!arguments.empty()) d.argument = arguments.front();
   for (size_t i = 1; i < std::min(arguments.size(), kMostArguments); ++i)
-    d.notes.push_back({arguments[i], "it also depends on this argument"});
+    d.notes.push_back({arguments[i], "it depends on this argument"});
   // In an installed module there is nothing to edit, and no place for a suppression.
   if (!is_installed) return;
   for (const ModuleCallInfo* call : calls_leading_to(*c_.program, d.address)) {

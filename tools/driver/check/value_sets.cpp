@@ -14,6 +14,7 @@
 #include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/program/target.h"
@@ -21,7 +22,6 @@
 #include "tools/driver/check/environment_inputs.h"
 #include "tools/driver/compile/root_description.h"
 #include "tools/driver/repository/discovery.h"
-#include "tools/driver/repository/libraries.h"
 #include "tools/driver/state/environment_guard.h"
 
 namespace pravo::driver {
@@ -251,9 +251,8 @@ bool needs_environment(const Compilation& c, const std::vector<ValueSet>& sets) 
 ValueSet plain_set(const Compilation& c, bool has_file, bool library, const std::set<std::string>& open_variables) {
   const std::string workspace = c.environment.get("TF_WORKSPACE");
   const bool others_follow = !has_file && (library || lacks_plain_value(c, c.inputs) || !c.unit_directories.empty());
-  // Such a directory may be a module whose callers are elsewhere, and they would replace its empty defaults.
-  const bool may_be_module =
-      c.is_terraform() && c.inputs.empty() && !repository::has_sign_of_root(c.terraform().root());
+  // Callers would replace its empty defaults.
+  const bool may_be_module = c.circumstances.may_be_module && c.inputs.empty();
   std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
   if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
   ValueSet set{std::move(description),
@@ -323,6 +322,11 @@ bool has_only_shared_files(const Compilation& c, const ValueSet& set) {
 void report_lacking_values(Compilation& c, const RootOptions& options, std::vector<ValueSet>& sets) {
   std::set<std::string> elsewhere;
   const ModuleBody& root = c.program->body(ModuleId(0));
+  // Whatever supplies such a variable may supply others too.
+  const bool has_other_source = std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
+    return needs_value_from_file(root, variable) &&
+           std::ranges::none_of(sets, [&](const ValueSet& set) { return set.inputs.contains(variable.name); });
+  });
   for (const VariableInfo& variable : root.variables) {
     const auto setter = std::ranges::find_if(sets, [&](const ValueSet& set) {
       const auto given = set.inputs.find(variable.name);
@@ -345,6 +349,7 @@ void report_lacking_values(Compilation& c, const RootOptions& options, std::vect
         warning.note({}, "the environment is guessed from " + set.description);
       else
         warning.note(set.environment->header, "the environment is declared here");
+      if (has_other_source) warning.doubt(Doubt::Harmless);
       add_in_environment(c, set, std::move(lack));
     }
   }

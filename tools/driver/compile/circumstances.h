@@ -45,6 +45,8 @@ struct Circumstances {
   // The rest is for `check`.
   bool checking = false;
   Library library = Library::No;
+  bool may_be_module = false;                       // it has no sign of a root, so its callers may be elsewhere
+  bool may_be_deployed = false;                     // it has a backend or a state
   bool is_also_called = false;                      // another root calls this one as a module
   std::set<DiagnosticKey> uncertain;                // errors that a run need not meet
   std::map<DiagnosticKey, Confirmation> confirmed;  // some of these

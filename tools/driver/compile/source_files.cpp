@@ -31,11 +31,13 @@ bool has_git_crypt_header(const std::filesystem::path& file) {
   return hcl::is_git_crypt({start, static_cast<size_t>(stream.gcount())});
 }
 
-bool is_build_product(const std::filesystem::path& file) {
+// A build product, or a file of a submodule that is not checked out.
+bool may_come_later(const std::filesystem::path& file) {
   constexpr std::string_view kArchives[] = {".gz", ".jar", ".tar", ".tgz", ".war", ".whl", ".zip"};
   std::error_code ignored;
-  return std::ranges::count(kArchives, file.extension().native()) > 0 ||
-         is_ignored_by_git(std::filesystem::absolute(file, ignored).lexically_normal());
+  const std::filesystem::path path = std::filesystem::absolute(file, ignored).lexically_normal();
+  return std::ranges::count(kArchives, file.extension().native()) > 0 || is_ignored_by_git(path) ||
+         !absent_submodule(path, work_tree_top(path.parent_path())).empty();
 }
 
 Result<Value> unknown_result(std::string_view /*name*/, std::span<const Value> /*arguments*/) {
@@ -53,8 +55,8 @@ Result<bool> SourceFiles::read_file(std::string_view path, TakePart take) {
   std::error_code error;
   std::filesystem::path file = std::filesystem::path(directory_) / path;
   const bool exists = std::filesystem::exists(file, error);
-  if (!exists && is_partial_checkout_ && is_build_product(file))
-    return fail(EvalErrorKind::Refused, "the file is not built yet");
+  if (!exists && is_partial_checkout_ && may_come_later(file))
+    return fail(EvalErrorKind::Refused, "the file is not there yet");
   if (exists && !std::filesystem::is_directory(file, error)) {
     if (!std::filesystem::is_regular_file(file, error) || std::filesystem::file_size(file, error) > kLargest || error ||
         (is_partial_checkout_ && has_git_crypt_header(file)))

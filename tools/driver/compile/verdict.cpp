@@ -13,6 +13,7 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/finding_class.h"
+#include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/index.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
@@ -42,6 +43,16 @@ bool may_be_generated(const Diagnostic& d, const Compilation& c) {
          is_in_root_module(d, c);
 }
 
+// Nothing here shows a root, and nobody can run the directory as it is.
+bool needs_caller(const Compilation& c) {
+  if (c.circumstances.library != Library::No) return true;
+  if (!c.circumstances.may_be_module || !c.program) return false;
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  return std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
+    return (root.inst(variable.inst).flags & kHasDefault) == 0 && !c.inputs.contains(variable.name);
+  });
+}
+
 // A guess can be wrong, so it hides nothing that would stop a root.
 std::optional<Verdict> verdict_in_library(const Diagnostic& d, const Compilation& c) {
   // Only the outputs of a root are stored.
@@ -69,11 +80,19 @@ Verdict verdict_in_check(const Diagnostic& d, const Compilation& c) {
   // Provider blocks are what Terragrunt usually generates, so even a warning would mostly be false.
   if (facts.has_unknown_generated && d.kind == diag::ProviderNotConfigured.kind && is_in_root_module(d, c)) return {};
   if (may_be_generated(d, c) || is_encrypted_file(d)) return {Severity::Warning, Doubt::Checkout};
+  // Any other path starts at the root that calls the module.
+  if (d.kind == diag::MissingFile.kind && needs_caller(c) &&
+      !(d.range.valid() && c.sources.text(d.range).find("path.module") != std::string_view::npos))
+    return {Severity::Warning, Doubt::Checkout};
   // A team that runs another release can still use the findings.
   if (d.kind.has(diag::kWarningInCheck) && c.configuration->readable())
     return {Severity::Warning, d.kind == diag::UnsupportedVersion.kind ? Doubt::Checkout : d.doubt};
   if (facts.library != Library::No)
     if (const std::optional<Verdict> verdict = verdict_in_library(d, c)) return *verdict;
+  if (d.kind == diag::LikelySensitiveOutput.kind && needs_caller(c)) return {d.severity, Doubt::Library};
+  // Only a plan from an empty state fails.
+  if (d.kind == diag::InstancesUnknown.kind && (facts.may_be_deployed || needs_caller(c)))
+    return {d.severity, Doubt::Harmless};
   return facts.uncertain.contains(diagnostic_key(d)) ? verdict_of_uncertain(d, facts) : Verdict{d.severity, d.doubt};
 }
 

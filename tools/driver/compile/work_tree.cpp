@@ -63,6 +63,20 @@ bool is_work_tree_top(const std::string& directory) {
   return load::file_kind(join_path(directory, ".git")) != load::FileKind::Missing;
 }
 
+std::string absent_submodule(const std::string& path, const std::string& top) {
+  const std::string text = top.empty() ? "" : text_or_nothing(join_path(top, ".gitmodules"));
+  for (const llvm::StringRef line : llvm::split(text, '\n')) {
+    const auto [key, value] = line.split('=');
+    if (key.trim() != "path") continue;
+    std::string name = value.trim().trim('"').str();
+    const std::string directory = join_path(top, name);
+    if (std::error_code ignored;
+        (path + '/').starts_with(directory + '/') && load::directory_entries(directory, ignored).empty())
+      return name;
+  }
+  return {};
+}
+
 std::string work_tree_top(std::string directory) {
   if (!directory.starts_with('/')) return {};
   for (; !is_work_tree_top(directory); directory = path_dirname(directory))

@@ -13,6 +13,9 @@ bool is_work_tree_top(const std::string& directory);
 // The top of the work tree that holds the absolute directory; empty if there is none.
 std::string work_tree_top(std::string directory);
 
+// The submodule that holds the absolute path and has no files, as `.gitmodules` in `top` names it; else empty.
+std::string absent_submodule(const std::string& path, const std::string& top);
+
 // Reads each `.gitignore` once. Paths are absolute and clean, and need not exist.
 class IgnoredPaths {
  public:
