@@ -75,7 +75,7 @@ def write_files(directory, files):
 
 
 class Client:
-    def __init__(self, directory, folders=(".",), capabilities=None, initialize=True, env=None):
+    def __init__(self, directory, folders=(".",), capabilities=None, initialize=True, env=None, **options):
         self.directory = pathlib.Path(directory)
         self.texts = {}  # of the open documents
         self.versions = {}
@@ -91,7 +91,7 @@ class Client:
                                         stderr=self._stderr, env=env)
         threading.Thread(target=self._read, daemon=True).start()
         if initialize:
-            self.initialize(folders, capabilities)
+            self.initialize(folders, capabilities, initializationOptions=options)
 
     def __enter__(self):
         return self

@@ -230,8 +230,8 @@ def unused_provider(top):
     block = 'provider "tls" {\n  alias = "old"\n  proxy {\n    url = data.tls_certificate.gone.url\n  }\n}\n'
     user = 'resource "tls_private_key" "k" {\n  provider  = tls.old\n  algorithm = "RSA"\n}\n'
     tree = Tree(top, "unused provider", {"unused/main.tf": block, "used/main.tf": block + user})
-    tree.finds([("latent-fault", "unused/main.tf"), ("undeclared-resource", "used/main.tf"),
-                ("secret-stays-in-state", "used/main.tf")], "./...")
+    tree.finds([("unused-provider", "unused/main.tf"), ("latent-fault", "unused/main.tf"),
+                ("undeclared-resource", "used/main.tf"), ("secret-stays-in-state", "used/main.tf")], "./...")
 
 
 def memory(top):

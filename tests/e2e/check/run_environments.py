@@ -28,7 +28,7 @@ def environments(**values):
 class Checked(ProjectCase):
     def findings(self, *arguments, **options):
         found = self.json("check", "-json", *arguments, **options)["diagnostics"]
-        return [d for d in found if not d["code"].startswith(("unused-", "secret-", "hard-coded-"))]
+        return [d for d in found if not d["code"].startswith(("unused-", "secret-", "hard-coded-", "possible-"))]
 
     def finds(self, id_, text, *arguments, **options):
         found = self.findings(*arguments, **options)
@@ -51,7 +51,7 @@ class Instances(Checked):
             "main.tf": data("for_each = { a = { disk = 1 }, b = {} }", "input = each.value.disk")},
         "with the default values": {
             "main.tf": 'variable "on" { default = true }\n' + data(
-                "count = var.on ? 1 : 0", 'input = templatefile("t.tpl", { a = 1 })'), "t.tpl": "${a} ${b}"},
+                "count = var.on ? 1 : 0", 'input = templatefile("t.tpl", { a = var.on })'), "t.tpl": "${a.b}"},
         "`[0]` (in `terraform_data.b`": {"main.tf": NONE + data(
             block("lifecycle", "replace_triggered_by = [terraform_data.a[0].id]"), name="b")},
         "import target": {"main.tf": NONE + block("import", "to = terraform_data.a[0]", 'id = "x"')},
@@ -96,7 +96,7 @@ class Instances(Checked):
     def test_a_block_of_unknown_size(self):
         self.write({"main.tf": 'variable "n" {}\n' + data("count = var.n", 'input = templatefile("t.tpl", {})'),
                     "t.tpl": "${a}"})
-        self.finds("plan-would-fail", "in any instance of `terraform_data.a`")
+        self.finds("plan-would-fail", "in any instance of `terraform_data.a`", code=1)
 
     def test_an_index_of_a_single_resource(self):
         for count, text in (("var.n", "`terraform_data.b` has no `count`"), ("1", "in `terraform_data.a[0]`")):
@@ -160,7 +160,7 @@ class Instances(Checked):
             with self.subTest(name=name, use=use):
                 self.write({"main.tf": declaration + "\n" + data("count = 1", use % name),
                             "terraform.tfvars": f'db = {{ token = "{secret}" }}' * (name == "var.db.token")})
-                output = self.out("check", "-json", TF_VAR_db_password=secret)
+                output = self.out("check", "-json", TF_VAR_db_password=secret, code=None)
                 self.assertIn("plan-would-fail", output)
                 self.assertNotIn(secret, output)
 
@@ -171,10 +171,12 @@ class Instances(Checked):
                 "for_each = toset([%s])\ninput = tonumber(each.key)",
                 "for_each = { (%s) = 1 }\ninput = tonumber(each.value[0])")
         cases = list(itertools.product(changes, uses))
-        self.write({"main.tf": 'variable "plain" {}\n' + block('module "m"', 'source = "./m"', "password = var.plain"),
-                    "m/main.tf": 'variable "password" {}\n' + "".join(
-                        data(*(use % (change % "var.password")).split("\n"), name=f"a{i}")
-                        for i, (change, use) in enumerate(cases))})
+        # One call for each case, since failures with one cause are merged.
+        for i, (change, use) in enumerate(cases):
+            resource = data(*(use % (change % "var.password")).split("\n"))
+            self.write({f"m{i}.tf": block(f'module "m{i}"', f'source = "./m{i}"', "password = var.plain"),
+                        f"m{i}/main.tf": 'variable "password" {}\n' + resource})
+        self.write('variable "plain" {}\n')
         first, second = (self.findings(TF_VAR_plain=secret) for secret in ("swordfish", "marmalade"))
         self.assertEqual(len(first), len(cases))
         self.assertEqual(first, second)

@@ -27,12 +27,15 @@ def module(rng):
 
 
 def folders(diagnostics):
-    return {d["range"]["filename"].split("/")[0] for d in diagnostics}
+    """`check` reports a failure at the call in main.tf, and has a note for each place that fails."""
+    places = (place for d in diagnostics for place in [d, *d.get("notes", [])] if "range" in place)
+    return {place["range"]["filename"].split("/")[0] for place in places} - {"main.tf"}
 
 
 def warned(project, values):
     project.write("terraform.tfvars.json", json.dumps(values))
-    return folders(d for d in project.json("check", "-json")["diagnostics"] if d["code"] == "plan-would-fail")
+    return folders(d for d in project.json("check", "-json", code=None)["diagnostics"]
+                   if d["code"] == "plan-would-fail")
 
 
 def test_generated(directory):

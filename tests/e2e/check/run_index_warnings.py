@@ -9,7 +9,7 @@ from lint_repository import GIVEN_PASSWORD, Repository, call
 from secret_fixtures import block, schema_file
 
 AWS = "registry.terraform.io/hashicorp/aws"
-INDEXED = re.search(r'"aws", "([\d.]+)"', (peers.SOURCE / "ir/schema/index/aws_names.def").read_text())[1]
+INDEXED = re.search(r'"aws", "([\d.]+)"', (peers.SOURCE / "ir/schema/index/aws.def").read_text())[1]
 MAJOR = int(INDEXED.split(".")[0])
 BOOT = block('variable "boot"', type="string", ephemeral="true")
 KEY = block('resource "aws_iam_access_key" "ci"', user='"ci"')

@@ -152,7 +152,7 @@ def cases(parent):
 def one_warning_for_a_variable(parent):
     for argument, code in ("password", CODE), ("password_wo", "could-be-ephemeral"):
         report = Repository(parent, SECRET_VARIABLE + database("var.secret", argument=argument)).report()
-        codes = [d["code"] for d in report["diagnostics"]]
+        codes = [d["code"] for d in report["diagnostics"] if d["class"] != "unchecked"]
         expect(f"a variable in `{argument}`", codes == [code], str(codes))
 
 

@@ -156,8 +156,9 @@ def a_further_use_removes_no_warning(parent):
 
 
 def ranking(parent):
-    work = Repository(parent, TOKEN + instance("var.api_token") + database(f'"{CANARY}"', "literal") +
-                      SECRET_VARIABLE + database("var.secret"))
+    work = Repository(parent, TOKEN + instance("var.api_token") +
+                      database(f'"{CANARY}"', "literal", instance_class="1") +
+                      SECRET_VARIABLE + database("var.secret", instance_class="1"))
     listed = [re.findall(r"\[([a-z-]+)\]$", work.run("check", *options).stderr, re.M) for options in ([], ["-all"])]
     expect("a fix, a manual remedy, and with -all none",
            listed == [["secret-in-state", LITERAL], ["secret-in-state", LITERAL, STAYS]], str(listed))

@@ -45,11 +45,15 @@ def migrates(root, what, before, after):
         for text in (" ".join(answer.stderr.split()), sarif)), answer.stderr)
 
 
+def stored_secrets(project, *roots):
+    return [d for d in json.loads(project.check("-json", *roots).stdout)["diagnostics"] if d["class"] == "secret"]
+
+
 def migrations(root):
     plain = {"main.tf": MODULE}
     project = Sources(root, plain)
     expect("-fix alone does not migrate", project.check("-fix").returncode == 0 and project.contents() == plain, "")
-    fixes = json.loads(project.check("-json").stdout)["diagnostics"][0]["fixes"]
+    fixes = stored_secrets(project)[0]["fixes"]
     expect("the finding carries the edits", len(fixes) == 3, str(fixes))
     answer = project.check("-fix=secret-in-state", "-diff")
     expect("the preview warns too", "+  password_wo " in answer.stdout and "warning:" in answer.stderr, answer)
@@ -280,8 +284,9 @@ def shared_module(root):
     project.write("two/main.tf", caller % ("b", "b"))
     answer = project.check("-baseline", "known.json", "-strict", "./...")
     expect("another caller adds no finding to the baseline", answer.returncode == 0, answer)
-    found = [json.loads(project.check("-json", *roots).stdout)["diagnostics"]
-             for roots in (["one", "two"], ["two", "one"])]
+    found = [stored_secrets(project, *roots) for roots in (["one", "two"], ["two", "one"])]
+    for findings in found:
+        findings[0]["roots"].sort(key=str)
     expect("one finding in any order, without the edits for one root",
            len(found[0]) == 1 and found[0] == found[1] and not found[0][0].get("fixes"), str(found))
     answer = project.check("-fix=secret-in-state", "./...")

@@ -28,8 +28,7 @@ class Classes(WorkspaceTest):
         client = self.start({"main.tf": 'resource "random_password" "a" {\n  length = 8\n}\n'})
         client.open("main.tf")
         self.assertEqual(client.codes(), {})
-        with Client(self.directory, initialize=False) as asking:
-            asking.initialize(initializationOptions={"allNotes": True})
+        with Client(self.directory, allNotes=True) as asking:
             asking.open("main.tf")
             self.assertEqual(asking.codes(), {"main.tf": ["secret-stays-in-state"]})
 

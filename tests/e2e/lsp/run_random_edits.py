@@ -182,7 +182,7 @@ def run_session(label, seed, edits, fill, exact=True):
         disk, mirror = (pathlib.Path(temporary, side, "workspace").resolve() for side in ("disk", "mirror"))
         modules = fill(rng, disk)
         shutil.copytree(disk, mirror, symlinks=True)
-        with Client(disk) as client:
+        with Client(disk, allNotes=True) as client:
             for name in documents_to_open(rng, disk):
                 client.open(name)
             session = Session(rng, client, mirror, modules)

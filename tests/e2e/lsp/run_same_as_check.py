@@ -8,7 +8,7 @@ from harness import expect, main
 
 SECRET = 'variable "%s" {\n  sensitive = true\n}\n'
 CALLER = SECRET + 'module "m" {\n  source = "../m"\n  pw     = var.%s\n}\n'
-MODULE = SECRET % "pw" + 'resource "aws_db_instance" "a" {\n  password = var.pw\n}\n'
+MODULE = SECRET % "pw" + 'resource "aws_db_instance" "a" {\n  password = var.pw\n  instance_class = "a"\n}\n'
 ACTION = 'action "a_b" "c" {\n  config {\n    x = local.a\n  }\n}\n'
 
 

@@ -56,7 +56,7 @@ NAME = "live/main.cue"
 
 def opened(directory):
     write_files(directory, FILES)
-    client = Client(directory)
+    client = Client(directory, allNotes=True)
     client.open(NAME)
     return client
 

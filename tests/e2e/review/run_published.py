@@ -221,7 +221,7 @@ class Published(ProjectCase):
         head = block("locals", f'password = "{SECRET}"', f'url = "pg://u:{SECRET}@db"',
                      f'env = [{{ name = "DB_PASSWORD", value = "{SECRET}" }}]', f'secrets = {{ mail = "{SECRET}" }}')
         head += f'variable "api_token" {{ default = "{SECRET}" }}\n'
-        head += 'variable "m" { default = {} }\nvariable "n" { default = 1 }\n'
+        head += 'variable "m" { default = { a = 1 } }\nvariable "n" { default = 1 }\n'
         for source, failure in itertools.product(sources, failures):
             with self.subTest(failure % source):
                 self.write(head + data("a", "input = " + failure % source))
