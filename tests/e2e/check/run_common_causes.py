@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """A failure inside a module is one finding, which stands at the caller's argument and names its roots."""
+import json
 import unittest
 
 from project_case import ProjectCase, block
@@ -64,10 +65,19 @@ class CommonCauses(ProjectCase):
                     "modules/access/main.tf": ACCESS.replace("[each.key]", "[each.key] " + comment)})
         self.assertEqual(self.failures(), [])
 
-    def test_a_baseline_names_the_place_that_fails(self):
+    def test_a_baseline_accepts_only_the_recorded_caller(self):
         self.pravoc("check", "-baseline=b.json", "-update-baseline", "./...")
-        self.assertIn('"directory": "modules/access"', self.read("b.json"))
         self.assertEqual(self.failures("-baseline=b.json"), [])
+        self.write("live/north/main.tf", caller("{ sales = 1 }"))
+        self.assertEqual(self.failures("-baseline=b.json"), [("live/north/main.tf", 4, {"live/north": []})])
+
+    def test_a_baseline_of_0_5_names_the_module_for_all_callers(self):
+        entries = [{"directory": "modules/access", "id": "plan-would-fail", "in": f"resource.terraform_data.{name}.input",
+                    "count": 1} for name in ("reader", "writer")]
+        self.write({"b.json": json.dumps({"pravoc_baseline": 1, "findings": entries}),
+                    "live/north/main.tf": caller("{ sales = 1 }")})
+        self.assertEqual(self.failures("-baseline=b.json"), [])
+        self.says("check -baseline=b.json -update-baseline ./...", "0 added, 0 removed, 2 kept")
 
 
 if __name__ == "__main__":

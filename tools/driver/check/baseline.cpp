@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <system_error>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -79,15 +81,32 @@ void Baseline::add_checked(const Compilation& compilation) {
 }
 
 // JSON cannot hold invalid UTF-8, so names are compared in their printable form.
-BaselineKey Baseline::key_of(const Finding& finding) const {
-  return {printable(std::filesystem::path(finding.identity.directory).lexically_relative(base_).native()),
-          std::string(diagnostic_id(finding.kind)), printable(finding.identity.anchor)};
+BaselineKey Baseline::key_of(const Finding& finding, const FindingIdentity& place) const {
+  return {printable(std::filesystem::path(place.directory).lexically_relative(base_).native()),
+          std::string(diagnostic_id(finding.kind)), printable(place.anchor)};
+}
+
+std::vector<Baseline::Occurrence> Baseline::occurrences(const std::vector<Finding>& findings) const {
+  std::vector<Occurrence> out;
+  std::map<std::tuple<BaselineKey, uint32_t, std::string>, size_t> in_modules;
+  for (const Finding& finding : findings) {
+    if (!is_suppressible(finding.kind, finding.severity)) continue;
+    BaselineKey key = key_of(finding, finding.identity);
+    size_t index = out.size();
+    // Up to 0.5.0, a failure in a module was recorded there, once for all its callers.
+    if (!finding.arguments.empty() && counts_.contains(key))
+      index = in_modules.try_emplace({key, finding.location.begin.byte, finding.message}, index).first->second;
+    else if (!finding.arguments.empty() && !finding.arguments.front().location.path.empty())
+      key = key_of(finding, finding.arguments.front().identity);
+    if (index == out.size()) out.push_back({std::move(key), {}});
+    out[index].findings.push_back(&finding);
+  }
+  return out;
 }
 
 BaselineCounts Baseline::count(const std::vector<Finding>& findings) const {
   BaselineCounts counts;
-  for (const Finding& finding : findings)
-    if (is_suppressible(finding.kind, finding.severity)) ++counts[key_of(finding)];
+  for (const Occurrence& occurrence : occurrences(findings)) ++counts[occurrence.key];
   return counts;
 }
 
@@ -129,13 +148,18 @@ size_t Baseline::stale(const std::vector<Finding>& findings) const {
 
 size_t Baseline::suppress(std::vector<Finding>& findings) const {
   BaselineCounts left = counts_;
-  return std::erase_if(findings, [&](const Finding& finding) {
-    if (!is_suppressible(finding.kind, finding.severity)) return false;
-    const auto entry = left.find(key_of(finding));
-    if (entry == left.end() || entry->second == 0) return false;
+  std::set<const Finding*> accepted;
+  for (const Occurrence& occurrence : occurrences(findings)) {
+    const auto entry = left.find(occurrence.key);
+    if (entry == left.end() || entry->second == 0) continue;
     --entry->second;
-    return true;
-  });
+    accepted.insert(occurrence.findings.begin(), occurrence.findings.end());
+  }
+  std::vector<Finding> kept;
+  for (Finding& finding : findings)
+    if (!accepted.contains(&finding)) kept.push_back(std::move(finding));
+  findings = std::move(kept);
+  return size() - total_count(left);
 }
 
 size_t Baseline::size() const { return total_count(counts_); }

@@ -40,7 +40,14 @@ class Baseline {
   size_t size() const;
 
  private:
-  BaselineKey key_of(const Finding& finding) const;
+  // What adds one to the count of an entry.
+  struct Occurrence {
+    BaselineKey key;
+    std::vector<const Finding*> findings;
+  };
+
+  BaselineKey key_of(const Finding& finding, const FindingIdentity& place) const;
+  std::vector<Occurrence> occurrences(const std::vector<Finding>& findings) const;
   BaselineCounts count(const std::vector<Finding>& findings) const;
   BaselineCounts without_fixed(const std::vector<Finding>& findings) const;
   bool is_checked(const BaselineKey& key) const;

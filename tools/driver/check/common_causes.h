@@ -11,7 +11,7 @@ namespace pravo::driver {
 // Whether such diagnostics have their message without its circumstances as their subject, and may have an argument.
 bool has_cause(DiagnosticKind kind);
 
-// Call it after suppressions and a baseline, which go by the place that fails. With `names_roots`, a note names the
+// Call it after suppressions and a baseline, which decide for each caller. With `names_roots`, a note names the
 // roots of each such finding.
 void merge_common_causes(std::vector<Finding>& findings, bool names_roots);
 

@@ -62,18 +62,19 @@ struct FindingRoot {
   bool operator==(const FindingRoot&) const = default;
 };
 
-// A module argument that a failure within the module depends on.
-struct FindingArgument {
-  FindingLocation location;
-  std::optional<FindingExcerpt> excerpt;
-  bool operator==(const FindingArgument&) const = default;
-};
-
 // Stays the same when lines move (fingerprint.h).
 struct FindingIdentity {
   std::string directory;  // the real path of the file's directory, or of the root if there is no location
   std::string anchor;     // the enclosing blocks and argument, such as `resource.aws_db_instance.main.password`
   bool operator==(const FindingIdentity&) const = default;
+};
+
+// A module argument that a failure within the module depends on.
+struct FindingArgument {
+  FindingLocation location;
+  std::optional<FindingExcerpt> excerpt{};
+  FindingIdentity identity{};
+  bool operator==(const FindingArgument&) const = default;
 };
 
 struct Finding {
@@ -95,7 +96,7 @@ struct Finding {
   std::optional<FindingExcerpt> excerpt;
   // These two are for merge_common_causes().
   std::string cause;                       // the message without the instance and the values; never shown
-  std::vector<FindingArgument> arguments;  // of each root; one without a location if the module alone fails there
+  std::vector<FindingArgument> arguments;  // of its callers; one without a location if the module alone fails there
   std::vector<FindingRoot> roots;          // that it was found in
   std::optional<FindingClass> gate;        // the last class for which `check` fails here, if one is chosen (gate.h)
   FindingIdentity identity;                // empty unless identify_findings() was called

@@ -88,7 +88,7 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
   out.excerpt = excerpt(range, out.location, excerpts);
   if (!has_cause(masked.kind)) return out;
   out.cause = std::move(masked.subject);
-  FindingArgument& argument = out.arguments.emplace_back(FindingArgument{locate(masked.argument), {}});
+  FindingArgument& argument = out.arguments.emplace_back(FindingArgument{locate(masked.argument)});
   argument.excerpt = excerpt(masked.argument, argument.location, excerpts);
   return out;
 }

@@ -142,16 +142,20 @@ void identify_findings(const Compilation& compilation, std::vector<Finding>& fin
   const std::string root = real_directory(compilation.prefix);
   AnchorFinder anchors(compilation.sources);
   std::map<std::string, std::string> directories;
+  const auto identify = [&](SourceRange range, const FindingLocation& location) {
+    if (!range.valid()) return FindingIdentity{root, {}};
+    const auto [directory, added] = directories.try_emplace(location.path);
+    if (added) directory->second = real_directory(std::filesystem::path(location.path).parent_path());
+    return FindingIdentity{directory->second, anchors.at(range)};
+  };
   for (size_t i = 0; i < findings.size(); ++i) {
     Finding& finding = findings[i];
-    const SourceRange range = compilation.diags.all()[i].range;
-    finding.identity.directory = root;
-    if (!range.valid()) continue;
-    const auto [directory, added] = directories.try_emplace(finding.location.path);
-    if (added) directory->second = real_directory(std::filesystem::path(finding.location.path).parent_path());
-    finding.identity.directory = directory->second;
+    const Diagnostic& diagnostic = compilation.diags.all()[i];
+    finding.identity = identify(diagnostic.range, finding.location);
     // This one stands for all the missing modules of a root, and is shown at the first.
-    if (finding.kind != diag::ModuleNotInstalled.kind) finding.identity.anchor = anchors.at(range);
+    if (finding.kind == diag::ModuleNotInstalled.kind) finding.identity.anchor.clear();
+    for (FindingArgument& argument : finding.arguments)
+      argument.identity = identify(diagnostic.argument, argument.location);
   }
 }
 

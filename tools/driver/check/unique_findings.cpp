@@ -1,7 +1,6 @@
 #include "tools/driver/check/unique_findings.h"
 
 #include <algorithm>
-#include <iterator>
 #include <tuple>
 #include <utility>
 
@@ -29,6 +28,9 @@ std::string finding_identity(const Finding& finding, const std::string& root) {
                        finding.trace.front().location.path, finding.trace.front().location.begin.byte);
   std::string out = fmt::format("{}\n{}\n{}-{}\n", diagnostic_id(finding.kind), at.path, at.begin.byte, at.end.byte);
   if (is_stored_secret(finding.kind)) return out;
+  // A baseline may accept one caller's argument. merge_common_causes() joins those that remain.
+  for (const FindingArgument& argument : finding.arguments)
+    out += fmt::format("{}\n{}\n", argument.location.path, argument.location.begin.byte);
   // One `roots` block names the files of many roots and environments.
   if (!finding.kind.has(diag::kRelativePath) || at.path.ends_with(settings::kSettingsFileName)) out += finding.message;
   // Two secrets of one name that reach the same argument are two leaks.
@@ -68,8 +70,6 @@ void UniqueFindings::add(Finding finding, const std::string& root) {
   Finding& kept = findings_[at->second];
   std::vector<FindingRoot> roots = std::move(kept.roots);
   add_roots(roots, finding.roots);
-  std::vector<FindingArgument> arguments = std::move(kept.arguments);
-  std::ranges::move(finding.arguments, std::back_inserter(arguments));
   if (is_stored_secret(finding.kind))
     merge_stored_secrets(kept, std::move(finding));
   else if (finding.kind == diag::SecretFromOtherState.kind)
@@ -77,7 +77,6 @@ void UniqueFindings::add(Finding finding, const std::string& root) {
   else if (std::pair(finding.severity, finding.category) < std::pair(kept.severity, kept.category))
     kept = std::move(finding);
   kept.roots = std::move(roots);
-  kept.arguments = std::move(arguments);
 }
 
 std::vector<Finding> UniqueFindings::take() {
