@@ -30,6 +30,9 @@ std::optional<IndexMatch> match_index(std::string_view address, const ReleaseCho
   const Version used =
       is_locked ? *choice.locked : version_by_constraints(choice.constraints, releases.front().current_major());
   const uint64_t major = version_segment(used, 0);
+  if (!is_locked && !choice.constraints.empty() &&
+      !is_acceptable(newest_allowed(choice.constraints), choice.constraints))
+    return std::nullopt;
   const auto nearest = std::find_if(releases.begin(), releases.end() - 1, [&](const IndexedNames& names) {
     return version_segment(version_of_index(names), 0) <= major;
   });
@@ -44,10 +47,13 @@ std::optional<IndexMatch> match_index(std::string_view address, const ReleaseCho
                                (nearest->ends_major() || compare_versions(used, indexed) <= 0),
                    .is_earlier = major < indexed_major,
                    .is_distant = is_superset || major + 1 < indexed_major};
-  for (auto other = releases.begin(); other != releases.end(); ++other)
-    if (other != nearest)
-      match.others.push_back(
-          {*other, other < nearest, !is_locked && is_acceptable(version_of_index(*other), choice.constraints)});
+  for (auto other = releases.begin(); other != releases.end(); ++other) {
+    if (other == nearest) continue;
+    // Providers also remove names within a major version, as azurerm does with retired services.
+    const bool is_just_before = other == nearest + 1 && compare_versions(used, indexed) < 0;
+    const bool is_allowed = !is_locked && is_acceptable(version_of_index(*other), choice.constraints);
+    match.others.push_back({*other, other < nearest, is_just_before || is_allowed});
+  }
   return match;
 }
 

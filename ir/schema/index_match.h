@@ -21,7 +21,7 @@ struct IndexMatch {
   struct Other {
     IndexedNames names;
     bool is_later = false;
-    bool is_allowed = false;  // a caller or an old lock file could choose it
+    bool may_apply = false;  // the root may get it, or a release that still has its names
   };
 
   IndexedNames names;  // of the same major version, or else of the nearest one
@@ -34,7 +34,8 @@ struct IndexMatch {
   std::vector<Other> others{};
 };
 
-// Nothing if the index lacks the provider, or if its releases are more than one major version behind.
+// Nothing if the index lacks the provider, if its releases are more than one major version behind, or if the
+// constraints contradict each other.
 std::optional<IndexMatch> match_index(std::string_view address, const ReleaseChoice& choice);
 
 // A schema source for a root whose providers may not be installed yet.

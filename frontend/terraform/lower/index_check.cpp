@@ -55,7 +55,8 @@ class IndexCheck {
     for (const IndexMatch::Other& other : match->others) of_others.push_back(compare(other.names));
     for (IndexMismatch& mismatch : mismatches) {
       if (!match->is_proof && resource != nullptr && is_builtin_argument(address, *resource, mismatch)) continue;
-      if (mismatch.subject == Subject::Type) mismatch.meant = remembered_type(mismatch.name, resource->mode, *match);
+      if (resource != nullptr && mismatch.subject == Subject::Type)
+        mismatch.meant = remembered_type(mismatch.name, resource->mode, *match);
       std::vector<const IndexMatch::Other*> accepting;
       for (size_t i = 0; i < of_others.size(); ++i)
         if (std::ranges::none_of(of_others[i], [&](const IndexMismatch& one) { return one.covers(mismatch); }))
@@ -68,7 +69,7 @@ class IndexCheck {
   // has. Otherwise it is a note. `accepting` are the other releases that lack it.
   void report(const IndexMismatch& mismatch, const IndexMatch& match,
               const std::vector<const IndexMatch::Other*>& accepting) {
-    const bool is_proved = match.is_proof && std::ranges::none_of(accepting, &IndexMatch::Other::is_allowed);
+    const bool is_proved = match.is_proof && std::ranges::none_of(accepting, &IndexMatch::Other::may_apply);
     // Providers do add the plural of a name.
     const bool is_slip = accepting.empty() && !mismatch.meant.empty() && !is_plural_of(mismatch.name, mismatch.meant);
     if (is_proved || is_slip) return suggest(add_mistake(mismatch, match.names.title()), mismatch);

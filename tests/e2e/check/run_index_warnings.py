@@ -126,8 +126,12 @@ def other_releases(parent):
 
     removed, added = instance("cpu_core_count = 1"), instance('region = "a"')
     for constraint, wanted in [("~> 5.0", ["", "M"]), (INDEXED, ["M", ""]), ("~> 6.0", ["n", ""]),
-                               (f">= 5.0, <= {INDEXED}", ["n", ""]), ("~> 2.0", ["", ""])]:
+                               (f">= 5.0, <= {INDEXED}", ["n", ""]), ("~> 2.0", ["", ""]), ("6.1.0", ["n", ""]),
+                               ("~> 5.0, ~> 6.0", ["", ""])]:
         expect_equal(constraint, [verdicts(parent, requires(constraint) + text) for text in (removed, added)], wanted)
+    roots = {f"{major}/main.tf": requires(f"~> {major}.0") + call("../m") for major in (5, 6)}
+    expect_equal("a shared module", found(parent, roots | {"m/main.tf": instance("amii = 1")}, "./..."),
+                 ["misspelt-argument ami"])
     note, = Repository(parent, requires("~> 6.0") + instance("novelty = 1")).diagnostics("possible-mismatch")
     expect("the note names the release", INDEXED in note["summary"] and note["class"] == "unchecked", note)
     request = BOOT + block('resource "tls_cert_request" "r"', private_key_pem_wo="var.boot",

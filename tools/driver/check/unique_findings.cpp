@@ -8,6 +8,7 @@
 
 #include "frontend/settings/preflight_settings.h"
 #include "ir/diagnostics/flow.h"
+#include "ir/diagnostics/index.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 
@@ -32,7 +33,10 @@ std::string finding_identity(const Finding& finding, const std::string& root) {
   for (const FindingArgument& argument : finding.arguments)
     out += fmt::format("{}\n{}\n", argument.location.path, argument.location.begin.byte);
   // One `roots` block names the files of many roots and environments.
-  if (!finding.kind.has(diag::kRelativePath) || at.path.ends_with(settings::kSettingsFileName)) out += finding.message;
+  const bool names_path = finding.kind.has(diag::kRelativePath) && !at.path.ends_with(settings::kSettingsFileName);
+  // Its roots may use different releases.
+  const bool names_release = finding.kind == diag::MisspeltArgument.kind || finding.kind == diag::MisspeltType.kind;
+  if (!names_path && !names_release) out += finding.message;
   // Two secrets of one name that reach the same argument are two leaks.
   if (!finding.trace.empty())
     out += fmt::format("\n{}\n{}", finding.trace.front().location.path, finding.trace.front().location.begin.byte);
