@@ -52,7 +52,7 @@ class Gate(ProjectCase):
                   "1 unchecked 1 module-not-installed", "1 finding fails the gate `mistake`.", code=1)
         self.says("check -fail-on=failure", "No finding fails the gate `failure`.")
         self.says("check -fail-on=failure -all", "[unused-variable]", "[misspelt-argument]")
-        self.says("check -fail-on=failure -strict", "[unused-variable]", code=1)
+        self.says("check -fail-on=failure -strict", "[unused-variable]", "but `-strict` fails", code=1)
 
     def test_formats_for_ci(self):
         self.write(SLIP + variables("a"))
@@ -61,7 +61,8 @@ class Gate(ProjectCase):
         report = ElementTree.fromstring(self.out("check", "-fail-on=mistake", "-format=junit", code=1))
         self.assertEqual((len(report.findall(".//testcase")), len(report.findall(".//failure"))), (2, 1))
         self.assertEqual(len(self.json("check", "-fail-on=mistake", "-format=sarif", code=1)["runs"][0]["results"]), 2)
-        self.assertEqual(len(self.json("check", "-fail-on=mistake", "-json", code=1)["diagnostics"]), 2)
+        report = self.json("check", "-fail-on=mistake", "-json", code=1)
+        self.assertEqual((len(report["diagnostics"]), report["valid"], report["passed"]), (2, True, False))
 
     def test_each_root_has_the_nearest_setting(self):
         self.write({"pravoc.hcl": settings('fail_on = "mistake"'), "old/pravoc.hcl": settings('fail_on = "error"'),
@@ -113,7 +114,8 @@ class Gate(ProjectCase):
             self.assertEqual(self.classes(), {"repeated-key": name})
 
     def test_a_lacking_value_is_a_failure_unless_values_come_from_elsewhere(self):
-        module = "".join(f'variable "{name}" {{}}\n' for name in "abc") + block('output "o"', "value = [var.a, var.b, var.c]")
+        module = "".join(f'variable "{name}" {{}}\n' for name in "abc") + block(
+            'output "o"', "value = [var.a, var.b, var.c]")
         self.write({"main.tf": module, "dev.tfvars": "a = 1\nb = 1\nc = 1\n", "prod.tfvars": "a = 2\nb = 2\n"})
         self.assertEqual(self.classes(), {"environment-lacks-value": "failure"})
         self.write(module + 'variable "image" {}\n' + block('output "image"', "value = var.image"))
@@ -128,7 +130,8 @@ class Gate(ProjectCase):
 
     def test_what_depends_on_a_caller_fails_only_a_root(self):
         token = block('data "aws_ecr_authorization_token" "t"')
-        for value, code, in_module in (("data.aws_ecr_authorization_token.t.password", "likely-sensitive-output", "advice"),
+        password = "data.aws_ecr_authorization_token.t.password"
+        for value, code, in_module in ((password, "likely-sensitive-output", "advice"),
                                        ('file("boot.sh")', "missing-file", "unchecked"),
                                        ('file("${path.module}/boot.sh")', "missing-file", "failure")):
             module = token + block('output "o"', f"value = {value}")
@@ -158,7 +161,8 @@ class Summary(ProjectCase):
 
     def test_variable_files_that_no_root_used(self):
         self.write({"app/main.tf": variables("a") + block('output "o"', "value = var.a"), "app/prod.tfvars": "a = 2\n",
-                    "app/example.tfvars": "a = 3\n", "app/backend.tfvars": 'key = "a"\n', "far/away/x.tfvars": "a = 4\n"})
+                    "app/example.tfvars": "a = 3\n", "app/backend.tfvars": 'key = "a"\n',
+                    "far/away/x.tfvars": "a = 4\n"})
         self.says("check ./...", "No root was evaluated with `far/away/x.tfvars`.")
         self.assertEqual(self.json("check", "-json", "./...")["unused_variable_files"], ["far/away/x.tfvars"])
         self.assertNotIn("unused_variable_files", self.json("check", "-json", "app"))

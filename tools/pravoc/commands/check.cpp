@@ -1,5 +1,4 @@
 // `pravoc check [DIR...]`: everything that can be known without a provider, marks first.
-#include <algorithm>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -118,12 +117,11 @@ void run_check(const CheckFlags& flags, Session& session) {
   output.suppress(result);
   driver::merge_common_causes(result.findings, result.roots.size() > 1);
   driver::set_gates(result, find_class(flags.fail_on));
-  if (std::ranges::any_of(result.findings, [&](const driver::Finding& one) { return flags.listing.fails(one); }))
-    session.exit_code = kError;
-  if (flags.json) return report.write_json(result);
+  if (flags.listing.fails_any(result.findings)) session.exit_code = kError;
+  if (flags.json) return report.write_json(result, flags.listing);
   if (output.is_for_ci()) {
     output.write_for_ci(result, flags.listing);
-    return report.write_summary_as_log(result, std::chrono::steady_clock::now() - start);
+    return report.write_summary_as_log(result, flags.listing, std::chrono::steady_clock::now() - start);
   }
   report.write_text(result, flags.listing, std::chrono::steady_clock::now() - start);
 }

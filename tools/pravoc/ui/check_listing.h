@@ -1,6 +1,7 @@
 // Which findings fail `pravoc check`, and which of them its text lists.
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,9 @@ struct Listing {
 
   bool fails(const driver::Finding& finding) const {
     return finding.severity <= (strict ? Severity::Warning : Severity::Error) || driver::fails_gate(finding);
+  }
+  bool fails_any(const std::vector<driver::Finding>& findings) const {
+    return std::ranges::any_of(findings, [&](const driver::Finding& one) { return fails(one); });
   }
   // Behind a gate, a finding that does not fail is only counted.
   bool is_gated_out(const driver::Finding& finding) const { return !all && finding.gate && !fails(finding); }

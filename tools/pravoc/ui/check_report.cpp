@@ -43,17 +43,20 @@ std::string libraries_text(const driver::CheckResult& result, Listing listing) {
   return fmt::format("Treated as {}: {}{}\n", what, printable(fmt::format("{}", fmt::join(names, ", "))), rest);
 }
 
-std::string gate_text(const driver::CheckResult& result, const Terminal& terminal) {
+std::string gate_text(const driver::CheckResult& result, Listing listing, const Terminal& terminal) {
   if (result.gates.empty()) return {};
   const std::string gate = result.gates.size() == 1 ? fmt::format("the gate `{}`", class_name(*result.gates.begin()))
                                                     : "the gate of its root";
   const auto failing = static_cast<size_t>(std::ranges::count_if(result.findings, driver::fails_gate));
+  if (failing == 0 && listing.fails_any(result.findings))
+    return fmt::format("No finding fails {}, but `-strict` fails for the warnings.\n", gate);
   if (failing == 0) return fmt::format("{} fails {}.\n", terminal.paint(Style::Add, "No finding"), gate);
   return fmt::format("{} {} {}.\n", terminal.paint(Style::Error, counted_noun(failing, "finding")),
                      failing == 1 ? "fails" : "fail", result.gates.size() == 1 ? gate : "the gates of their roots");
 }
 
-std::string check_summary(const driver::CheckResult& result, double milliseconds, const Terminal& terminal) {
+std::string check_summary(const driver::CheckResult& result, Listing listing, double milliseconds,
+                          const Terminal& terminal) {
   size_t configurations = 0;
   size_t modules = 0;
   size_t resources = 0;
@@ -72,7 +75,7 @@ std::string check_summary(const driver::CheckResult& result, double milliseconds
                                            : terminal.paint(Style::Add, "no errors"),
                                 warnings == 0 ? "no warnings" : counted_noun(warnings, "warning"),
                                 result.suppressed == 0 ? "" : fmt::format(", {} suppressed", result.suppressed));
-  return out + gate_text(result, terminal) + check_limits_text(result);
+  return out + gate_text(result, listing, terminal) + check_limits_text(result);
 }
 
 }  // namespace
@@ -94,18 +97,20 @@ void CheckReport::write_text(const driver::CheckResult& result, Listing listing,
       out_.write(out_.paint(Style::Bold, printable(clean_path(root.directory)) + ':') + '\n');
     out_.write(proof->second);
   }
-  out_.write(check_summary(result, elapsed.count() * 1000, out_) + libraries_text(result, listing));
+  out_.write(check_summary(result, listing, elapsed.count() * 1000, out_) + libraries_text(result, listing));
 }
 
-void CheckReport::write_summary_as_log(const driver::CheckResult& result, std::chrono::duration<double> elapsed) const {
-  err_.write(check_summary(result, elapsed.count() * 1000, err_) + libraries_text(result, {}));
+void CheckReport::write_summary_as_log(const driver::CheckResult& result, Listing listing,
+                                       std::chrono::duration<double> elapsed) const {
+  err_.write(check_summary(result, listing, elapsed.count() * 1000, err_) + libraries_text(result, {}));
 }
 
-void CheckReport::write_json(const driver::CheckResult& result) const {
+void CheckReport::write_json(const driver::CheckResult& result, Listing listing) const {
   using Json = nlohmann::ordered_json;
   const size_t errors = result.count(Severity::Error);
   Json out{{"format_version", "1.0"},
            {"valid", errors == 0},
+           {"passed", !listing.fails_any(result.findings)},
            {"error_count", errors},
            {"warning_count", result.count(Severity::Warning)},
            {"note_count", result.count(Severity::Note)},

@@ -22,9 +22,10 @@ class CheckReport {
   // Findings go to standard error; proofs and the summary go to standard output.
   void write_text(const driver::CheckResult& result, Listing listing, std::chrono::duration<double> elapsed) const;
   // The summary alone, on standard error, for formats that take standard output.
-  void write_summary_as_log(const driver::CheckResult& result, std::chrono::duration<double> elapsed) const;
+  void write_summary_as_log(const driver::CheckResult& result, Listing listing,
+                            std::chrono::duration<double> elapsed) const;
   // docs/reference/check.schema.json describes it.
-  void write_json(const driver::CheckResult& result) const;
+  void write_json(const driver::CheckResult& result, Listing listing) const;
 
  private:
   const Terminal& out_;
