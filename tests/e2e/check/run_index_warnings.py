@@ -82,8 +82,9 @@ def releases(parent):
 
 def verdicts(parent, text):
     """`M` for each mistake of the index, and `n` for each note."""
-    return "".join("n" if d["code"] == "possible-mismatch" else "M" for d in Repository(parent, text).report()["diagnostics"]
-                   if d["code"] in IDS | {"schema-mismatch", "possible-mismatch"})
+    codes = [d["code"] for d in Repository(parent, text).report()["diagnostics"]]
+    return "".join("n" if code == "possible-mismatch" else "M" for code in codes
+                   if code in IDS | {"schema-mismatch", "possible-mismatch"})
 
 
 def mismatches(parent):
@@ -185,8 +186,8 @@ def outputs(parent):
 
 
 def exit_codes_and_fixes(parent):
-    text = (requires(INDEXED) + BOOT + KEY + 'resource "aws_sqs_qeueu" "jobs" {}\n' + block('output "key"', value=SECRET) +
-            instance('amii = "a"\nuser_data_wo = var.boot'))
+    text = (requires(INDEXED) + BOOT + KEY + 'resource "aws_sqs_qeueu" "jobs" {}\n' +
+            block('output "key"', value=SECRET) + instance('amii = "a"\nuser_data_wo = var.boot'))
     work = Repository(parent, text)
     expect_equal("all four", {row[0] for row in work.findings()} & IDS, IDS - {"assumed-write-only"})
     expect("they fail only under -strict", work.check().returncode == 0 and work.check("-strict").returncode != 0, "")
@@ -195,6 +196,8 @@ def exit_codes_and_fixes(parent):
     expect_equal("-fix applies no guess", (work.path / "main.tf").read_text(), text)
     work.check("-fix=likely-sensitive-output")
     expect("a fix by id", "likely-sensitive-output" not in [row[0] for row in work.findings()], "")
+    slip = Repository(parent, block('resource "aws_db_instance" "a"', pssword='"hunter2Xk29"'))
+    expect("a misspelt secret is not quoted", "hunter2" not in slip.says("check", "did you mean `password`?"), "")
     expect_equal("suppression", found(parent, instance("# pravoc:ignore misspelt-argument\namii = 1")), [])
 
 

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "frontend/terraform/load/files.h"
+#include "ir/base/secret_names.h"
+#include "ir/diagnostics/index.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/check/common_causes.h"
 #include "tools/driver/check/fixes.h"
@@ -85,7 +87,12 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
   if (fix_deletes_comment(sources_, masked)) masked.fixes.clear();
   for (FixEdit& fix : masked.fixes)
     out.fixes.push_back({locate(fix.range), std::move(fix.replacement), std::move(fix.description)});
-  out.excerpt = excerpt(range, out.location, excerpts);
+  // A value is masked by its name, which is misspelt here.
+  const bool is_meant_as_secret =
+      out.fixes.size() == 1 && out.fixes.front().location == out.location &&
+      (masked.kind == diag::MisspeltArgument.kind || masked.kind == diag::UnknownArgument.kind) &&
+      is_masked_name(out.fixes.front().replacement);
+  if (!is_meant_as_secret) out.excerpt = excerpt(range, out.location, excerpts);
   if (!has_cause(masked.kind)) return out;
   out.cause = std::move(masked.subject);
   FindingArgument& argument = out.arguments.emplace_back(FindingArgument{locate(masked.argument)});
