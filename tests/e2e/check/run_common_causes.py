@@ -71,9 +71,22 @@ class CommonCauses(ProjectCase):
         self.write("live/north/main.tf", caller("{ sales = 1 }"))
         self.assertEqual(self.failures("-baseline=b.json"), [("live/north/main.tf", 4, {"live/north": []})])
 
+    def test_a_baseline_accepts_only_the_recorded_environment(self):
+        self.write({"live/south/main.tf": 'variable "g" {}\n' + caller("var.g"), "live/south/dev.tfvars": "g = {}\n",
+                    "live/south/prod.tfvars": "g = { billing = 1 }\n"})
+        self.pravoc("check", "-baseline=b.json", "-update-baseline", "-fail-on=failure", "./...")
+        self.write("live/south/prod.tfvars", "g = {}\n")
+        self.assertEqual(len(self.failures("-baseline=b.json")), 1)
+
+    def test_the_settings_of_the_caller_decide(self):
+        self.write("pravoc.hcl", block("check", 'exclude = ["modules"]'))
+        self.assertEqual(len(self.failures()), 1)
+        self.write("live/south/pravoc.hcl", block("check", 'severity = { plan-would-fail = "off" }'))
+        self.assertEqual(self.failures(), [])
+
     def test_a_baseline_of_0_5_names_the_module_for_all_callers(self):
-        entries = [{"directory": "modules/access", "id": "plan-would-fail", "in": f"resource.terraform_data.{name}.input",
-                    "count": 1} for name in ("reader", "writer")]
+        entries = [{"directory": "modules/access", "id": "plan-would-fail", "count": 1,
+                    "in": f"resource.terraform_data.{name}.input"} for name in ("reader", "writer")]
         self.write({"b.json": json.dumps({"pravoc_baseline": 1, "findings": entries}),
                     "live/north/main.tf": caller("{ sales = 1 }")})
         self.assertEqual(self.failures("-baseline=b.json"), [])

@@ -39,7 +39,8 @@ class Roles(ProjectCase):
 
     def test_plain_check_still_passes_a_called_root(self):
         self.write({"shared/main.tf": SHOWN + BACKEND, "app/main.tf": call("../shared")})
-        self.says("check ./...", "this is an error if the directory is run as a root")
+        text = self.says("check ./...", "this is an error if the directory is run as a root")
+        self.assertNotIn("exclude", text)
         self.pravoc("check", "shared", code=1)
 
 

@@ -28,6 +28,21 @@ bool is_in_tree(const std::string& directory, const std::string& top) {
   return (directory + "/").starts_with(top == "/" ? top : top + "/");
 }
 
+// A failure is identified by the caller's argument, the place that fails, and each environment in which it does.
+std::vector<FindingIdentity> circumstances_of(const Finding& finding) {
+  FindingIdentity place = finding.identity;
+  if (const FindingArgument& argument = finding.arguments.front(); !argument.location.path.empty())
+    place = {argument.identity.directory, fmt::format("{} > {}", argument.identity.anchor, place.anchor)};
+  std::set<std::string> environments;
+  for (const FindingRoot& root : finding.roots) environments.insert(root.environments.begin(), root.environments.end());
+  if (environments.empty()) return {place};
+  std::vector<FindingIdentity> out;
+  out.reserve(environments.size());
+  for (const std::string& name : environments)
+    out.push_back({place.directory, fmt::format("{} ({})", place.anchor, name)});
+  return out;
+}
+
 size_t total_count(const BaselineCounts& counts) {
   size_t total = 0;
   for (const auto& entry : counts) total += entry.second;
@@ -88,18 +103,21 @@ BaselineKey Baseline::key_of(const Finding& finding, const FindingIdentity& plac
 
 std::vector<Baseline::Occurrence> Baseline::occurrences(const std::vector<Finding>& findings) const {
   std::vector<Occurrence> out;
-  std::map<std::tuple<BaselineKey, uint32_t, std::string>, size_t> in_modules;
+  std::map<std::tuple<BaselineKey, uint32_t, std::string>, size_t> by_place;
   for (const Finding& finding : findings) {
     if (!is_suppressible(finding.kind, finding.severity)) continue;
     BaselineKey key = key_of(finding, finding.identity);
-    size_t index = out.size();
-    // Up to 0.5.0, a failure in a module was recorded there, once for all its callers.
-    if (!finding.arguments.empty() && counts_.contains(key))
-      index = in_modules.try_emplace({key, finding.location.begin.byte, finding.message}, index).first->second;
-    else if (!finding.arguments.empty() && !finding.arguments.front().location.path.empty())
-      key = key_of(finding, finding.arguments.front().identity);
-    if (index == out.size()) out.push_back({std::move(key), {}});
-    out[index].findings.push_back(&finding);
+    if (finding.arguments.empty()) {
+      out.push_back({std::move(key), {&finding}});
+    } else if (counts_.contains(key)) {
+      // Up to 0.5.0, a failure was recorded only by its place, once for all callers and environments.
+      const auto [at, is_new] = by_place.try_emplace({key, finding.location.begin.byte, finding.message}, out.size());
+      if (is_new) out.push_back({std::move(key), {}});
+      out[at->second].findings.push_back(&finding);
+    } else {
+      for (const FindingIdentity& circumstance : circumstances_of(finding))
+        out.push_back({key_of(finding, circumstance), {&finding}});
+    }
   }
   return out;
 }
@@ -148,18 +166,20 @@ size_t Baseline::stale(const std::vector<Finding>& findings) const {
 
 size_t Baseline::suppress(std::vector<Finding>& findings) const {
   BaselineCounts left = counts_;
-  std::set<const Finding*> accepted;
+  std::map<const Finding*, bool> is_accepted;
   for (const Occurrence& occurrence : occurrences(findings)) {
     const auto entry = left.find(occurrence.key);
-    if (entry == left.end() || entry->second == 0) continue;
-    --entry->second;
-    accepted.insert(occurrence.findings.begin(), occurrence.findings.end());
+    const bool is_recorded = entry != left.end() && entry->second > 0;
+    if (is_recorded) --entry->second;
+    for (const Finding* finding : occurrence.findings)
+      is_accepted.try_emplace(finding, true).first->second &= is_recorded;
   }
   std::vector<Finding> kept;
   for (Finding& finding : findings)
-    if (!accepted.contains(&finding)) kept.push_back(std::move(finding));
+    if (!is_accepted[&finding]) kept.push_back(std::move(finding));
+  const size_t count = findings.size() - kept.size();
   findings = std::move(kept);
-  return size() - total_count(left);
+  return count;
 }
 
 size_t Baseline::size() const { return total_count(counts_); }

@@ -205,7 +205,7 @@ class CheckRun {
     const frontend::Configuration& configuration = *compilation.configuration;
     if (!configuration.readable() || (compilation.diags.has_errors() && !configuration.has_files())) return;
     summary.read = true;
-    if (compilation.diags.has_errors() && compilation.is_terraform())
+    if (compilation.is_terraform())
       summary.has_own_state =
           repository::facts_of_module(compilation.terraform().root(), summary.directory).has_own_state;
     summary.modules = configuration.module_count();

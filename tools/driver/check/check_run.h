@@ -31,10 +31,10 @@ struct CheckRequest {
 
 struct RootSummary {
   std::string directory;
-  bool read = false;           // false: the directory is missing or has no source file
-  bool library = false;        // checked as a module
-  bool has_own_state = false;  // known only if it has errors
-  bool is_evaluated = true;    // false: errors have kept `check` from trying its values
+  bool read = false;     // false: the directory is missing or has no source file
+  bool library = false;  // checked as a module
+  bool has_own_state = false;
+  bool is_evaluated = true;  // false: errors have kept `check` from trying its values
   size_t modules = 0;
   size_t resources = 0;        // of the variant that has the most
   std::set<std::string> tags;  // that it was loaded with

@@ -107,7 +107,8 @@ class Suppressor {
                     fmt::format("`{}` stops a plan here and cannot be ignored", ignore->id));
       return Severity::Error;
     }
-    const Place& place = place_of(diagnostic.range.file);
+    // The settings of the caller decide about its argument.
+    const Place& place = place_of((diagnostic.argument.valid() ? diagnostic.argument : diagnostic.range).file);
     if (is_suppressible(diagnostic.kind, diagnostic.severity) && (place.excluded || ignore != nullptr))
       return std::nullopt;
     return settings_.severity(place.directory, diagnostic_id(diagnostic.kind), diagnostic.severity);
