@@ -338,7 +338,7 @@ AffectedRoots refusal(std::string error) {
   return out;
 }
 
-Repository changes_since(const std::vector<std::string>& commits, std::string start) {
+Repository changes_since(const std::vector<std::string>& commits, std::string start, bool is_reversed) {
   Repository out;
   if (commits.empty()) {
     out.top = "/";
@@ -347,9 +347,9 @@ Repository changes_since(const std::vector<std::string>& commits, std::string st
   }
   // The change may have deleted the directory.
   while (start != "/" && load::file_kind(start) != load::FileKind::Directory) start = repository::parent_of(start);
-  out = read_repository(start, commits.front());
+  out = read_repository(start, commits.front(), is_reversed);
   for (size_t i = 1; i < commits.size() && out.error.empty(); ++i) {
-    Repository other = read_repository(start, commits[i]);
+    Repository other = read_repository(start, commits[i], is_reversed);
     if (!other.error.empty() || !other.unreadable_base.empty()) return other;
     out.changes.merge(other.changes);
   }
@@ -369,8 +369,9 @@ std::string AffectedRoot::label() const { return driver::with_environment(direct
 
 AffectedRoots find_affected(const RootQuery& query) {
   const std::vector<Scope> scopes(query.arguments.begin(), query.arguments.end());
-  const Repository repository = changes_since(query.since, scopes.front().directory);
+  const Repository repository = changes_since(query.since, scopes.front().directory, query.is_reversed);
   if (!repository.error.empty()) return refusal(repository.error);
+  if (query.is_reversed && repository.changes.empty()) return {};
   const DeletedDirectories deleted = find_deleted(repository);
   const Selection selection = select_directories(scopes, repository, deleted.all);
   if (!selection.error.empty()) return refusal(selection.error);

@@ -68,6 +68,7 @@ struct RootQuery {
   std::vector<std::string> since;
   std::string environment;          // empty: all
   std::vector<std::string> only{};  // if there are any, exactly these directories are listed
+  bool is_reversed = false;         // the changes are those that `since` has and the checkout lacks
 };
 
 // A root is listed once for each of its environments.

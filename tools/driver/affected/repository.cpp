@@ -84,7 +84,7 @@ class RepositoryReader {
  public:
   explicit RepositoryReader(Repository& out) : out_(out) {}
 
-  void read(const std::string& directory, const std::string& since) {
+  void read(const std::string& directory, const std::string& since, bool is_reversed) {
     const install::ProcessResult top = Git(directory).run({"rev-parse", "--show-toplevel"});
     if (top.errors.find("not a git repository") != std::string::npos) {
       out_.error = fmt::format("`{}` is not in a Git repository", out_.shown(directory));
@@ -96,9 +96,11 @@ class RepositoryReader {
     // After criss-cross merges there are several, and a change since any of them counts.
     for (const std::string& base : merge_bases(git, since)) {
       if (out_.merge_base.empty()) out_.merge_base = base;
-      add_commits(git, base);
+      add_commits(git, base, is_reversed ? commit_of(git, since) : "HEAD");
     }
+    const std::map<std::string, Change> committed = is_reversed ? out_.changes : std::map<std::string, Change>();
     if (out_.error.empty()) add_working_tree(git);
+    if (is_reversed) out_.changes = committed;
   }
 
  private:
@@ -149,9 +151,9 @@ class RepositoryReader {
       change.old_blob = old_blob;
   }
 
-  void add_commits(const Git& git, const std::string& base) {
+  void add_commits(const Git& git, const std::string& base, const std::string& end) {
     const install::ProcessResult diff = git.run({"diff-tree", "-r", "-z", "--raw", "--no-renames", "--no-ext-diff",
-                                                 "--no-textconv", "--ignore-submodules=none", base, "HEAD", "--"});
+                                                 "--no-textconv", "--ignore-submodules=none", base, end, "--"});
     if (!diff.ok() &&
         git.run({"config", "--get-regexp", R"(^(remote\..*\.promisor|extensions\.partialclone)$)"}).ok()) {
       out_.unreadable_base = base;
@@ -211,10 +213,10 @@ std::string Repository::shown(const std::string& path) const {
   return relative.starts_with('-') ? "./" + relative : relative;
 }
 
-Repository read_repository(const std::string& directory, const std::string& since) {
+Repository read_repository(const std::string& directory, const std::string& since, bool is_reversed) {
   Repository out;
   out.working_directory = load::real_path(".").value_or("/");
-  RepositoryReader(out).read(directory, since);
+  RepositoryReader(out).read(directory, since, is_reversed);
   return out;
 }
 

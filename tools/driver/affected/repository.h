@@ -31,7 +31,8 @@ struct Repository {
 };
 
 // The repository around `directory`, with the changes from the merge base of `since` and HEAD to the working tree.
-Repository read_repository(const std::string& directory, const std::string& since);
+// With `is_reversed`, they are those from that merge base to `since`.
+Repository read_repository(const std::string& directory, const std::string& since, bool is_reversed = false);
 
 // The former texts of changed files, by path. A partial clone may lack some.
 std::map<std::string, std::string> read_old_texts(const Repository& repository, const std::vector<std::string>& paths);

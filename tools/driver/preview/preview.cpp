@@ -118,6 +118,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
                   : result.is_certain                         ? PreviewStatus::Unchanged
                                                               : PreviewStatus::Unresolved;
     out_.counts = runtime::count_changes(plan);
+    out_.basis.is_strict = plan.review.is_strict;
     result.planned.earlier = earlier_;
     std::ranges::copy_if(plan.changes, std::back_inserter(result.planned.changes), [](const auto& change) {
       return change.action != runtime::Action::NoOp && change.action != runtime::Action::Read;
@@ -267,9 +268,28 @@ std::vector<RootQueue::Root> queued_roots(const affected::AffectedRoots& selecte
   return out;
 }
 
-void judge_together(std::span<const runtime::RootObjects> objects, RootRuns& runs, Preview& preview) {
+// The state has the objects of commits that the checkout lacks, and a plan takes them for removed.
+void add_outdated_roots(const affected::RootQuery& query, const Preview& preview, std::vector<Diagnostics>& found) {
+  const auto destroys = [](const RootPreview& root) { return root.counts.destroy > 0; };
+  if (query.since.empty() || std::ranges::none_of(preview.roots, destroys)) return;
+  const affected::AffectedRoots behind =
+      find_runnable_roots({query.arguments, {query.since.front()}, query.environment, {}, true});
+  for (size_t i = 0; i < preview.roots.size(); ++i) {
+    const RootPreview& root = preview.roots[i];
+    if (!destroys(root) || std::ranges::count(behind.roots, root.label(), &affected::AffectedRoot::label) == 0)
+      continue;
+    Diagnostics warning;
+    warning.emit({}, diag::BranchBehind, printable(query.since.front()));
+    if (root.basis.is_strict) warning.set_severity(Severity::Error);
+    found[i].append(std::move(warning));
+  }
+}
+
+void judge_together(const affected::RootQuery& query, std::span<const runtime::RootObjects> objects, RootRuns& runs,
+                    Preview& preview) {
   const Compilation no_sources;
-  const std::vector<Diagnostics> found = runtime::judge_roots(objects);
+  std::vector<Diagnostics> found = runtime::judge_roots(objects);
+  add_outdated_roots(query, preview, found);
   for (size_t i = 0; i < found.size(); ++i) {
     std::vector<runtime::PlanFinding> findings;
     for (const Diagnostic& d : found[i].all())
@@ -318,7 +338,7 @@ Preview preview_roots(const affected::RootQuery& query, const RunRequest& reques
       }
     }
   });
-  judge_together(objects, runs, out);
+  judge_together(query, objects, runs, out);
   return out;
 }
 
