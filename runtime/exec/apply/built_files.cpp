@@ -163,7 +163,8 @@ std::map<std::string, std::string> used_built_files(const RunContext& context, c
   for (const auto& [address, file] : built_files_of(context, plan))
     for (const InstanceChange& change : plan.changes)
       if (const NodeIndex block = written_block(context, change);
-          block != kNoNode && mentions_file(context.order->graph.info(block), change, file))
+          block != kNoNode && (mentions_file(context.order->graph.info(block), change, file) ||
+                               use_by(context, block, change, file) >= FileUse::Possible))
         out[address] = file.md5;
   return out;
 }

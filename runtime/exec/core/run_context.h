@@ -118,6 +118,8 @@ struct PlanOptions {
   std::string timestamp;  // for Plan::created; empty: now
   // Whether the block had `prevent_destroy` in the revision that a change starts from; may be empty.
   std::function<bool(const ResourceAddress&)> is_protected_in_base;
+  // Gives the result to use in place of what a data source has read; may be empty.
+  std::function<Value(const InstanceAddress&, const Value&)> replay;
   bool allows_deferral = false;
   bool withholds_reads = false;       // from a provider whose configuration waits for a planned change
   UpstreamRoots* upstream = nullptr;  // in a plan of several roots, which is never applied

@@ -189,6 +189,7 @@ void ReadPlanner::ask_provider(TaskId id, provider::Provider& provider, const Va
 Step<> ReadPlanner::finish_data(TaskId id, Value value, uint64_t stale) {
   const ResourceInfo& info = with_.walk.info_of(id);
   const Schema& type = *with_.walk.schema(info);
+  if (with_.options.replay) value = with_.options.replay(with_.walk.address(id), value);
   value = with_.walk.with_credential_marks(info, with_schema_marks(type.block, std::move(value)));
   if (info.in_check) add_read(id, ActionReason::ReadBecauseCheckNested, value);
   InstanceObject object;

@@ -2,11 +2,8 @@
 
 #include "ir/diagnostics/repository.h"
 #include "runtime/exec/providers/provider_variables.h"
-#include "runtime/plan/secret_flow.h"
-#include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/approval/unseen_reads.h"
-#include "tools/driver/run/plan_review.h"
+#include "tools/driver/approval/checksums.h"
 
 namespace pravo::driver {
 
@@ -35,23 +32,6 @@ std::map<std::string, Value> given_inputs(const Run& run) {
   return out;
 }
 
-// It detects a mistake, but is too short to confirm the guess of a password that nobody has declared.
-std::string input_checksum(const Value& value, const std::string& salt) {
-  constexpr size_t kDigits = 4;
-  std::string text = salt;
-  runtime::append_value(text, value);
-  return runtime::sha256_hex(text).substr(0, kDigits);
-}
-
-bool has_secret_part(const Value& value, const runtime::TextSet& secrets) {
-  bool found = any(value.deep_marks());
-  value.walk([&](std::span<const PathStep>, const Value& part) {
-    found = found || secrets.contains(runtime::scalar_text(part));
-    return true;
-  });
-  return found;
-}
-
 }  // namespace
 
 PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt) {
@@ -59,14 +39,9 @@ PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt)
       plan.source_digest, run.state_digest(),   {plan.prior.lineage, plan.prior.serial, run.is_recovered()}, {}, {},
       plan.created,       plan.review.is_strict};
   for (const auto& [address, release] : plan.providers) out.providers[address] = release.version;
-  runtime::TextSet secrets = plan.secret_flow->secrets;
-  for (const Value& secret : likely_secrets(run.compilation())) secrets.insert(runtime::scalar_text(secret));
-  secrets.erase("");
+  const runtime::TextSet secrets = secrets_of_plan(run, plan);
   for (const auto& [name, value] : given_inputs(run))
     out.inputs[name] = has_secret_part(value, secrets) ? "" : input_checksum(value, salt);
-  for (const auto& [name, read] : reads_of_plan(run, plan))
-    if (read.is_unseen && !has_secret_part(read.value, secrets))
-      out.reads[runtime::sha256_hex(salt + name)] = input_checksum(read.value, salt);
   return out;
 }
 
@@ -93,15 +68,6 @@ bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt) {
       refuse_input(name, "was set for the plan, and is not set now");
     else if (!checksum.empty() && checksum != input_checksum(inputs.at(name), salt))
       refuse_input(name, "has another value than in the plan");
-  return !run.diags.has_errors();
-}
-
-bool check_reads(Run& run, const runtime::Plan& plan, const PlanBasis& basis, const std::string& salt) {
-  for (const auto& [name, read] : reads_of_plan(run, plan))
-    if (const auto planned = basis.reads.find(runtime::sha256_hex(salt + name));
-        planned != basis.reads.end() && planned->second != input_checksum(read.value, salt))
-      run.diags.emit({}, diag::ChangeSetOutdated,
-                     fmt::format("`{}` has other contents than in the plan", printable(name)));
   return !run.diags.has_errors();
 }
 

@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 
+#include "tools/driver/approval/approved_reads.h"
 #include "tools/driver/run/run.h"
 
 namespace pravo::driver {
@@ -22,15 +23,12 @@ struct PlanBasis {
   std::map<std::string, std::string> inputs;     // a checksum for each variable and tag; empty for a secret
   std::string timestamp;                         // of `plantimestamp()`
   bool is_strict = false;
-  // A checksum for each unseen PlanRead, by the digest of its name.
-  std::map<std::string, std::string> reads{};
+  ApprovedReads reads{};
 };
 
-// Requires a plan whose secrets were traced.
+// Without the reads. Requires a plan whose secrets were traced.
 PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt);
 // False after an error. It does not read the state.
 bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt);
-// For what only a new plan can tell. False after an error.
-bool check_reads(Run& run, const runtime::Plan& plan, const PlanBasis& basis, const std::string& salt);
 
 }  // namespace pravo::driver

@@ -15,7 +15,7 @@ namespace {
 constexpr std::string_view kChangeSetMagic = R"("pravo_change_set":)";
 // With room for an editor's byte order mark and indentation, so that such a file is reported as edited.
 constexpr size_t kChangeSetStart = 40;
-constexpr uint64_t kChangeSetVersion = 1;
+constexpr uint64_t kChangeSetVersion = 2;  // 1 has only `reads` of the ApprovedReads
 
 // --- The format. Each function names the members of one JSON object, for both the writer and the reader.
 
@@ -92,7 +92,10 @@ void members_of(PlanBasis& one, auto member) {
   member("recovered", one.version.is_recovered);
   member("providers", one.providers);
   member("inputs", one.inputs);
-  member("reads", one.reads);
+  member("reads", one.reads.plain);
+  member("replayed", one.reads.replayed);
+  member("hidden_reads", one.reads.hidden);
+  member("signs", one.reads.signs);
   member("timestamp", one.timestamp);
   member("strict", one.is_strict);
 }
@@ -248,7 +251,7 @@ std::optional<Preview> parse_change_set(std::string_view text, std::string& erro
   });
   error = version > kChangeSetVersion ? fmt::format("has version {}, which needs a newer pravoc", version)
                                       : "is damaged or was edited; plan again";
-  if (file.failed() || file.peek() != JsonReader::Token::End || version != kChangeSetVersion ||
+  if (file.failed() || file.peek() != JsonReader::Token::End || version == 0 || version > kChangeSetVersion ||
       runtime::sha256_hex(contents) != digest)
     return std::nullopt;
   Preview out;

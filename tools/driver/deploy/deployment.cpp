@@ -66,12 +66,13 @@ class RootDeployer : public RunListener {
     const bool is_current =
         attempt.exists || (state->serial == planned.serial && run.is_recovered() == planned.is_recovered &&
                            (planned.serial == 0 || state->lineage == planned.lineage));
+    const std::string state_key = attempt.exists ? "" : key_of_state(*state);
     // Writing the changes of a journal raises the serial, so that comes after the comparison.
     if (is_current && !run.state().pending_journal().empty()) {
       run.diags = Diagnostics();
       state = run.read_state();
     }
-    if (!state || !plan_again(run, std::move(*state), progress)) return DeployStatus::Failed;
+    if (!state || !plan_and_compare_reads(run, *state, state_key, progress)) return DeployStatus::Failed;
     const bool has_changes = !find_unapproved(*plan_, run.schemas(), {}, Outliner(id), {}).empty();
     if (!is_current && !has_changes && plan_->deferrals.empty()) return DeployStatus::Unchanged;
     if (!is_current)
@@ -80,7 +81,11 @@ class RootDeployer : public RunListener {
     if (const std::optional<DeployStatus> stopped = compare_with_approval(run, attempt))
       return is_current ? *stopped : DeployStatus::Refused;
     refuse_new_findings(run);
-    if (!is_current || !check_reads(run, *plan_, approved_.basis, id)) return DeployStatus::Refused;
+    if (!is_current) return DeployStatus::Refused;
+    for (const std::string& subject : changed_reads_)
+      run.diags.emit({}, diag::ChangeSetOutdated,
+                     fmt::format("`{}` has other contents than in the plan", printable(subject)));
+    if (run.diags.has_errors()) return DeployStatus::Refused;
     refuse_second_creates(run.unconfirmed(), *plan_, run.diags);
     if (!run.satisfies_policies(*plan_) || !run.report()) return DeployStatus::Failed;
     run.observe(progress);
@@ -93,13 +98,42 @@ class RootDeployer : public RunListener {
                                 : DeployStatus::Unchanged;
   }
 
+  // A result that differs at each read, such as a new token, has not changed since the plan. A second plan tells.
+  bool plan_and_compare_reads(Run& run, const runtime::State& state, const std::string& key, RunListener& progress) {
+    const auto compare = [&] {
+      return find_changed_reads(run, *plan_, approved_.basis.reads, request_.deployment, key);
+    };
+    const Diagnostics before = run.diags;
+    if (!plan_again(run, state.clone(), progress)) return false;
+    const ChangedReads first = compare();
+    if (first.empty()) return true;
+    run.diags = before;
+    if (!plan_again(run, state.clone(), progress)) return false;
+    for (const auto& [name, read] : compare()) {
+      const auto earlier = first.find(name);
+      if (earlier == first.end() || earlier->second.present.equals_raw(read.present))
+        changed_reads_.insert(read.subject);
+      else
+        run.host().notice(fmt::format("`{}` differs at each read; the present value is used", printable(read.subject)));
+    }
+    return true;
+  }
+
   bool plan_again(Run& run, runtime::State state, RunListener& progress) {
     std::optional<runtime::PlanOptions> options = plan_options(request_, run.addresses(), run.diags);
     if (!options) return false;
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->timestamp = approved_.basis.timestamp;
+    std::set<std::string> changed;
+    options->replay = [&](const InstanceAddress& address, const Value& present) {
+      Value approved = replay_read(approved_.basis.reads, request_.deployment, address, present);
+      if (!approved.equals_raw(present)) changed.insert(address.resource.static_text());
+      return approved;
+    };
     progress.planning(state);
     runtime::PlanResult result = run.plan(*options, std::move(state));
+    for (const std::string& block : changed)
+      run.host().notice(fmt::format("`{}` now has another result; the approved one is used", printable(block)));
     plan_ = std::move(result.plan);
     return result.ok;
   }
@@ -159,6 +193,7 @@ class RootDeployer : public RunListener {
   RootRuns& runs_;
   RootDeployment& out_;
   std::unique_ptr<runtime::Plan> plan_;
+  std::set<std::string> changed_reads_;
 };
 
 // Returns for each root the ones that must succeed before it.

@@ -93,6 +93,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     if (base.exists()) options->is_protected_in_base = std::ref(protection);
     std::optional<runtime::State> stored = read_intended_state(*run);
     if (!stored) return std::nullopt;
+    const std::string state_key = id_.empty() ? "" : key_of_state(*stored);
     runtime::PlanResult planned = run->plan(*options, std::move(*stored));
     plan_ = std::move(planned.plan);
     if (!plan_) return std::nullopt;
@@ -123,12 +124,15 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     std::ranges::copy_if(plan.changes, std::back_inserter(result.planned.changes), [](const auto& change) {
       return change.action != runtime::Action::NoOp && change.action != runtime::Action::Read;
     });
+    std::optional<ReadApproval> reads;
     if (!id_.empty()) {
+      reads.emplace(*run, plan, earlier_changes(), id_, state_key);
       out_.earlier = root_.earlier;
       out_.basis = basis_of(*run, plan, id_);
       out_.approved = approve_changes(plan, run->schemas(), Outliner(id_));
     }
     out_.review = review_plan(plan, run->schemas());
+    if (reads) out_.basis.reads = reads->approve(out_.review);
     for (const std::string& name : plan.deferrals.outputs) {
       ReviewChange& row = out_.review.changes.emplace_back();
       row.kind = runtime::RowKind::Output;

@@ -80,6 +80,17 @@ class BuiltFiles(Roots):
         self.assertEqual(self.verdicts(data("a", f"triggers_replace = {DIGEST}", runs("true"))), ["warned", "silent"])
         self.assertEqual(self.verdicts(data("a", runs(f"echo ${{{PATH}}}"))), ["warned"] * 2)
 
+    def test_a_change_set_whose_provisioner_uses_the_archive(self):
+        archive = block('data "archive_file" "code"', 'type = "zip"', 'source_file = "../handler"',
+                        'output_path = "build/app.zip"')
+        for later, status in ("approved", "applied"), ("edited", "refused"):
+            self.fresh_directory()
+            self.write({"handler": "approved", "app/main.tf": archive + data("a", runs(f"test -f ${{{PATH}}}"))})
+            self.pravoc("init", "./...")
+            self.approve()
+            self.write("handler", later)
+            self.assertEqual(self.deploy(code=int(status == "refused")), {"app": status})
+
     def test_an_update_that_keeps_the_path(self):
         self.write(ARCHIVE + data("a", f"triggers_replace = {PATH}", "input = 1"))
         self.pravoc("init")

@@ -207,7 +207,7 @@ class ChangeSets(Roots):
         text = self.read("changes")
         for damaged, message in ((text[:-9], "damaged"), (text.replace("create", "update"), "damaged"),
                                  (json.dumps(json.loads(text), indent=2), "edited"),
-                                 (text.replace(":1,", ":2,", 1), "needs a newer pravoc")):
+                                 (text.replace(":2,", ":3,", 1), "needs a newer pravoc")):
             self.write("changes", damaged)
             self.says("apply changes", message, code=1)
         self.write("app/main.tf", "invalid")

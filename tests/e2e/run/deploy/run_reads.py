@@ -1,0 +1,126 @@
+#!/usr/bin/env python3
+"""A change set applies the values that a saved plan applies, or is refused because a read has really changed."""
+import itertools
+import json
+import shutil
+import unittest
+
+from project_case import block
+from roots import Roots, data, output, reads, runs
+
+APPROVED, LATER = "release-1.4.0", "release-1.5.0"
+SEEN = "echo ${%s} > seen"
+# Where `local.v` goes, and whether a review shows it there.
+SINKS = {
+    "argument": (data("a", 'input = "shop:${local.v}"'), True),
+    "output": (output("local.v", "sensitive = false"), True),
+    "argument and provisioner": (data("a", "input = local.v", runs(SEEN % "local.v")), True),
+    "provisioner": (data("a", runs(SEEN % "local.v")), False),
+    "unknown document": (data("b") + data("a", "input = jsonencode([local.v, terraform_data.b.id])"), False),
+    "hidden output": (output("local.v", "sensitive = true"), False),
+}
+
+
+def source(path, kind="local_file"):
+    return block(f'data "{kind}" "v"', f'filename = "{path}"') + block(
+        "locals", f"v = trimspace(data.{kind}.v.content)")
+
+
+class Reads(Roots):
+    def setUp(self):
+        super().setUp()
+        self.environment["PRAVO_OWN_PROVIDERS"] = "local"
+
+    def start(self, text, has_state=False):
+        self.fresh_directory()
+        self.write({"store": APPROVED, "app/old.tf": data("old")})
+        if has_state:
+            self.apply("./...")
+        self.write("app/main.tf", text)
+        return self.approve()
+
+    def applied(self, root):
+        """What the provider and the provisioner have got."""
+        state = json.loads(self.read(f"{root}/terraform.tfstate"))
+        got = str([state["outputs"], [one for one in state["resources"] if one["mode"] == "managed"],
+                   [path.read_text() for path in (self.path / root).glob("seen")]])
+        return {text for text in (APPROVED, LATER) if text in got}
+
+    def test_beside_a_saved_plan(self):
+        for (sink, (text, is_shown)), is_marked, changes in itertools.product(SINKS.items(), *[(False, True)] * 2):
+            if is_marked and sink == "output":
+                continue
+            with self.subTest(sink=sink, is_marked=is_marked, changes=changes):
+                self.start(source("../store", "local_sensitive_file" if is_marked else "local_file") + text, True)
+                self.assertEqual(APPROVED in self.read("changes"), is_shown and not is_marked)
+                shutil.copytree(self.path / "app", self.path / "control")
+                self.pravoc("plan", "-out=saved", cwd="control")
+                self.write("store", LATER if changes else APPROVED)
+                self.pravoc("apply", "saved", cwd="control")
+                is_refused = changes and (is_marked or not is_shown)
+                self.assertEqual(self.deploy(code=None), {"app": "refused" if is_refused else "applied"}, self.errors)
+                self.assertEqual(self.applied("app"), set() if is_refused else self.applied("control"))
+                self.assertNotIn("release-", self.errors)
+
+    def test_a_read_that_always_differs(self):
+        self.start(source("/proc/sys/kernel/random/uuid") + SINKS["argument and provisioner"][0])
+        self.says("apply changes", "`data.local_file.v` now has another result; the approved one is used")
+        self.assertIn(self.read("app/seen").strip(), self.out("show", "changes"))
+        for kind in "local_file", "local_sensitive_file":
+            self.start(source("/proc/sys/kernel/random/uuid", kind) + SINKS["provisioner"][0], True)
+            self.says("apply changes", f"`data.{kind}.v.content` differs at each read")
+        self.start(source("/proc/sys/kernel/random/uuid") + data("a", "for_each = toset([local.v])"))
+        self.deploy()
+
+    def test_a_secret_without_a_state(self):
+        text = source("../store", "local_sensitive_file") + SINKS["argument"][0]
+        for has_state in False, True:
+            self.assertEqual("may not notice a new value" in self.start(text, has_state).stdout, not has_state)
+            self.assertEqual(bool(json.loads(self.read("changes"))["contents"]["roots"][0]["basis"]["hidden_reads"]),
+                             has_state)
+            self.write("store", LATER)
+            self.assertEqual(self.deploy(code=1), {"app": "refused"})
+
+    def test_a_shown_version_does_not_cover_a_later_secret(self):
+        self.start(source("../store", "local_sensitive_file") +
+                   data("a", "input = local.v", "triggers_replace = data.local_sensitive_file.v.content_md5"))
+        self.write("store", LATER)
+        self.assertEqual(self.deploy(code=1), {"app": "refused"})
+
+    def test_a_second_clone_has_other_arguments(self):
+        self.start(source('${abspath("../store")}', "local_sensitive_file") + SINKS["argument"][0])
+        self.project.path = shutil.copytree(self.path, self.home / "clone")
+        self.assertEqual(self.deploy(), {"app": "applied"})
+
+    def test_a_retry_uses_the_approved_result(self):
+        self.start(source("../store") + data("a", "input = local.v", runs("test -f ../go")))
+        self.deploy(code=1)
+        self.write({"store": LATER, "go": ""})
+        self.deploy()
+        self.assertEqual(self.applied("app"), {APPROVED})
+
+    def test_what_an_earlier_root_changes_is_read_again(self):
+        def writer(text):
+            return block('resource "local_file" "f"', 'filename = "../store"', f'content = "{text}"') + output(1)
+
+        self.write("net/main.tf", writer(APPROVED))
+        self.apply("./...")
+        self.write({"net/main.tf": writer(LATER),
+                    "app/main.tf": reads("net") + source("../store") + data("a", "input = [local.v, local.up]")})
+        self.approve()
+        self.assertEqual(self.deploy(code=1), {"net": "applied", "app": "refused"})
+
+    def test_an_output_of_another_state_in_a_provisioner(self):
+        for text, status in (APPROVED, "applied"), (LATER, "refused"):
+            self.fresh_directory()
+            self.write({"net/main.tf": output(f'"{APPROVED}"'),
+                        "app/main.tf": reads("net") + data("a", runs(SEEN % "local.up"))})
+            self.apply(cwd="net")
+            self.pravoc("plan", "-out=changes", "app/...")
+            self.write("net/main.tf", output(f'"{text}"'))
+            self.apply(cwd="net")
+            self.assertEqual(self.deploy(code=None), {"app": status})
+
+
+if __name__ == "__main__":
+    unittest.main()

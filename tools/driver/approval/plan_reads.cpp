@@ -1,0 +1,133 @@
+#include "tools/driver/approval/plan_reads.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "passes/analysis/sources.h"
+#include "runtime/exec/apply/built_files.h"
+#include "runtime/exec/core/declared_block.h"
+#include "runtime/exec/guards/read_objects.h"
+#include "runtime/show/diff.h"
+#include "runtime/show/publication.h"
+#include "runtime/support/json_members.h"
+#include "tools/driver/approval/value_outline.h"
+#include "tools/driver/repository/state_reads.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// By the static module and instruction of a data source, attributes and keys in them. An empty one stands for all.
+using DataParts = std::map<std::pair<uint32_t, uint32_t>, std::set<std::pair<std::string_view, std::string_view>>>;
+
+bool is_shown_in_full(const Value& value, const Value& shown) {
+  return value.is_wholly_known() && !any(value.deep_marks()) && value.equals_raw(shown);
+}
+
+// Calls `visit` with the instance keys and each argument of a change, each changed output and each provisioner that
+// runs, and with whether a diff shows its value.
+void for_each_result(const runtime::Order& order, const runtime::Plan& plan,
+                     llvm::function_ref<void(passes::ValuePart, bool)> visit) {
+  for (const runtime::InstanceChange& change : plan.changes) {
+    if (change.action == runtime::Action::NoOp || change.action == runtime::Action::Read || !change.after.is_compound())
+      continue;
+    const auto node = runtime::declared_block(order.graph, change.address.resource);
+    if (node == passes::kNoNode) continue;
+    const uint32_t module = order.graph[node].module;
+    const ResourceInfo& info = order.graph.info(node);
+    const Value shown = as_published(plan, change, false).after;
+    for (size_t i = 0; i < change.after.length(); ++i)
+      visit({module, order.modules.body(module).operand(info.inst, 0), {change.after.key(i).view()}},
+            is_shown_in_full(change.after.element(i), shown.element(i)));
+    visit({module, info.expand}, true);
+    for (const ProvisionerInfo& provisioner : info.provisioners)
+      if (change.action != runtime::Action::Update && !provisioner.on_destroy)
+        visit({module, provisioner.config}, false);
+  }
+  for (const runtime::OutputChange& change : plan.outputs)
+    for (const OutputInfo& output : order.modules.body(0).outputs)
+      if (change.action != runtime::Action::NoOp && order.modules.program().text(output.name) == change.name)
+        visit({0, output.inst}, !change.sensitive && is_shown_in_full(change.after, as_published(plan, change).after));
+}
+
+DataParts data_behind_results(const runtime::Order& order, const runtime::Plan& plan, bool only_unseen) {
+  passes::Slice slice(order.modules, passes::Slice::Reach::Decisions);
+  for_each_result(order, plan, [&](passes::ValuePart part, bool is_shown) {
+    if (!only_unseen || !is_shown) slice.add(std::move(part));
+  });
+  DataParts out;
+  slice.run([&](const passes::ValuePart& part) {
+    const ModuleBody& body = order.modules.body(part.module);
+    const OpKind kind = body.inst(part.id).kind;
+    if (kind != OpKind::Data) return kind != OpKind::Resource && kind != OpKind::Ephemeral;
+    const bool has_key = part.path.size() > 1 && !part.path.back().empty();
+    out[{part.module, part.id.index}].emplace(part.attribute(), has_key ? part.path[part.path.size() - 2] : "");
+    // Only the apply may read it, as it does a policy document with an unknown id.
+    slice.add({part.module, body.operand(part.id, 0)});
+    return false;
+  });
+  return out;
+}
+
+std::string name_of_part(std::string_view attribute, std::string_view key) {
+  return fmt::format("{}[{}]", attribute, runtime::json_text(key));
+}
+
+// Of another state only the scalar outputs count: a preview has null for those that an earlier root is yet to compute.
+void add_unseen(DataRead& read, std::string_view attribute, std::string_view key, bool is_state) {
+  const Value value = member_of(read.result, attribute);
+  if (!is_state && (key.empty() || !runtime::is_keyed(value))) read.unseen[std::string(attribute)] = value;
+  if (!runtime::is_keyed(value) || (!is_state && key.empty())) return;
+  for (const Str& name : value.keys().all())
+    if (const Value member = member_of(value, name.view());
+        (key.empty() || key == name.view()) && (!is_state || member.is_scalar()))
+      read.unseen[name_of_part(attribute, name.view())] = member;
+}
+
+}  // namespace
+
+std::vector<DataRead> data_reads_of(const Run& run, const runtime::Plan& plan) {
+  const runtime::Order& order = *run.context().order;
+  DataParts used = data_behind_results(order, plan, false);
+  DataParts unseen = data_behind_results(order, plan, true);
+  const std::map<std::string, std::string> built = runtime::used_built_files(run.context(), plan);
+  std::vector<DataRead> out;
+  runtime::for_each_read(plan, [&](const runtime::InstanceChange& change) {
+    const auto node = runtime::declared_block(order.graph, change.address.resource);
+    if (node == passes::kNoNode || change.action == runtime::Action::Read || !change.after.is_compound()) return;
+    const bool is_state = repository::is_state_reader(change.address.resource.type);
+    DataRead& read = out.emplace_back(
+        DataRead{change.address, change.after, !is_state && !built.contains(change.address.to_string())});
+    const std::pair<uint32_t, uint32_t> block{order.graph[node].module, order.graph.info(node).inst.index};
+    const ModuleBody& body = order.modules.body(block.first);
+    if (const InstId config = body.operand(InstId(block.second), 0); body.inst(config).kind == OpKind::Object)
+      for (uint32_t i = 0; i < body.inst(config).operand_count; ++i)
+        read.arguments.emplace(order.modules.program().text(body.fields(config)[i]));
+    for (const Str& name : change.after.keys().all()) {
+      for (const auto& [attribute, key] : used[block])
+        if (attribute.empty() || attribute == name.view()) read.used.emplace(name.view());
+      for (const auto& [attribute, key] : unseen[block])
+        if (attribute.empty() || attribute == name.view()) add_unseen(read, name.view(), key, is_state);
+    }
+  });
+  return out;
+}
+
+std::map<std::string, Value> parts_of_result(const Value& result) {
+  std::map<std::string, Value> out;
+  for (const Str& attribute : result.keys().all()) {
+    const Value value = out[std::string(attribute.view())] = member_of(result, attribute.view());
+    for (size_t i = 0; runtime::is_keyed(value) && i < value.length(); ++i)
+      out[name_of_part(attribute.view(), value.key(i).view())] = member_of(value, value.key(i).view());
+  }
+  return out;
+}
+
+std::map<std::string, std::string> file_reads_of(const Run& run, const runtime::Plan& plan) {
+  std::map<std::string, std::string> out = runtime::used_built_files(run.context(), plan);
+  for (const runtime::PlannedFile& file : plan.files)
+    if (file.kind == runtime::PlannedFile::Kind::Contents && !file.sensitive) out[file.path] = file.digest;
+  return out;
+}
+
+}  // namespace pravo::driver
