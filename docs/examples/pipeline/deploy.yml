@@ -2,6 +2,12 @@ name: deploy
 on:
   push:
     branches: [main]
+  workflow_dispatch:
+    inputs:
+      roots:
+        description: Directories to deploy, separated by spaces, or ./... for all. Empty for those with undeployed commits
+      approve:
+        description: Digests of the change sets that you have reviewed, separated by spaces
 permissions:
   actions: read
   contents: read
@@ -11,6 +17,7 @@ jobs:
   list:
     runs-on: ubuntu-latest
     permissions:
+      actions: read
       contents: write # for the tags `applied` and `applying/COMMIT`
     outputs:
       stages: ${{ steps.list.outputs.stages }}
@@ -20,12 +27,25 @@ jobs:
           fetch-depth: 0
       - uses: OWNER/pravo@v0.5.0
       - id: list
+        env:
+          APPROVE: ${{ inputs.approve }}
+          GH_TOKEN: ${{ github.token }}
+          ROOTS: ${{ inputs.roots }}
         run: |
+          [ "$GITHUB_REF" = refs/heads/main ] || { echo "::error::Only main is deployed."; exit 1; }
           later=$(git tag --no-merged HEAD --list applied 'applying/*')
           [ -z "$later" ] || { echo "::error::A later commit has been deployed."; exit 1; }
+          read -ra digests <<< "$APPROVE"
+          for digest in "${digests[@]}"; do
+            gh api -X GET "repos/$GITHUB_REPOSITORY/actions/artifacts" -f name="changes-$GITHUB_SHA-$digest" | jq -e '.total_count > 0' ||
+              { echo "::error::This commit has no change set $digest. Copy the digest from its latest run."; exit 1; }
+          done
           # A commit that failed is applied in part, even if this one reverts it.
           mapfile -t attempts < <(git tag --list --format='-also-since=%(refname)' 'applying/*')
-          stages=$(pravoc affected -since=refs/tags/applied "${attempts[@]}" -groups=dev,prod ./...)
+          read -ra roots <<< "$ROOTS"
+          selection=(-since=refs/tags/applied "${attempts[@]}" ./...)
+          [ "${#roots[@]}" = 0 ] || selection=(-all -- "${roots[@]}")
+          stages=$(pravoc affected -groups=dev,prod "${selection[@]}")
           echo "stages=$stages" >> "$GITHUB_OUTPUT"
           git push origin "HEAD:refs/tags/applying/$GITHUB_SHA"
   shared:
@@ -55,6 +75,7 @@ jobs:
     secrets: inherit
     with:
       environment: dev
+      unattended: true
       directories: ${{ matrix.group.directories }}
   prod:
     needs: [list, shared, dev]
@@ -72,7 +93,8 @@ jobs:
       directories: ${{ matrix.group.directories }}
   record:
     needs: [list, shared, dev, prod]
-    if: ${{ !cancelled() && !contains(needs.*.result, 'failure') && !contains(needs.*.result, 'cancelled') }}
+    # A run for named roots may leave the changes of other roots undeployed.
+    if: ${{ !cancelled() && !contains(needs.*.result, 'failure') && !contains(needs.*.result, 'cancelled') && !inputs.roots }}
     runs-on: ubuntu-latest
     permissions:
       contents: write # for the tags `applied` and `applying/COMMIT`

@@ -18,6 +18,17 @@ LEVELS = ("vpc", "db", "app", "l4", "l5", "l6", "l7")
 SETTINGS = block('roots "live/*"', 'environments = ["dev", "prod"]', 'var_files = ["${top}/${environment}.tfvars"]',
                  'backend_files = ["${top}/s3.tfbackend"]',
                  'backend = { bucket = "states-${environment}", key = basename(root) }')
+GH = """#!/bin/bash
+cd "$(dirname "$0")"
+case "$*" in
+  api*/approvals) cat approvals ;;
+  api*/artifacts*) [ -f "${6#name=}" ] && echo '{"total_count": 1, "artifacts": [{"workflow_run": {"id": 7}}]}' ||
+                     echo '{"total_count": 0, "artifacts": []}' ;;
+  "run download 7 "*) cp "$5" "$7/changes.json" ;;
+  "pr comment "*) cp "${@: -1}" comment ;;
+  *) exit 1 ;;
+esac
+"""
 
 
 def root(name, source, text):
@@ -48,12 +59,10 @@ class Pipeline(Case):
             "AWS_EC2_METADATA_DISABLED": "true", "TF_CLI_ARGS_init": f"-plugin-dir={mirror}", "HTTPS_PROXY": url,
             "ACT_DISABLE_VERSION_CHECK": "1", "XDG_CACHE_HOME": str(self.home / "cache")}
         # run_setup.py tests the set-up action, and `gh` and artifacts need GitHub.
-        self.tools = self.new_project({
-            "gh": f'#!/bin/bash\n[ $1 = api ] && exec cat {self.home}/approvals\ncp "${{@: -1}}" {self.home}/comment\n',
-            "event.json": json.dumps({"pull_request": {"number": 1, "base": {"ref": "main"}, "head": {"ref": "w"}}})})
+        self.tools = self.new_project({"gh": GH})
         (self.tools.path / "gh").chmod(0o755)
         (self.tools.path / "pravoc").symlink_to(PRAVOC)
-        (self.home / "approvals").write_text("[]")
+        self.reviewers_approve("prod")
         self.project.environment["PATH"] = f"{self.tools.path}:{self.project.environment['PATH']}"
         # `act` loses the outputs of steps in the inputs of a composite action, and with them the name.
         artifact = f"{self.home}/artifact-$PRAVO_ENVIRONMENT"
@@ -79,7 +88,14 @@ class Pipeline(Case):
         self.project.write(files)
         self.shell("git add -A; git -c user.name=test -c user.email=test@example.test commit -qm change")
 
-    def act(self, event, code=0):
+    def reviewers_approve(self, *names):
+        self.tools.write("approvals", json.dumps([
+            {"state": "approved", "environments": [{"name": name}]} for name in names]))
+
+    def act(self, event, code=0, **inputs):
+        self.tools.write("event.json", json.dumps({
+            "pull_request": {"pull_request": {"number": 1, "base": {"ref": "main"}, "head": {"ref": "w"}}},
+            "workflow_dispatch": {"inputs": inputs}}.get(event, {})))
         # `act` copies this clone where GitHub would make a new one.
         self.shell("git fetch -q --force --prune --prune-tags --tags origin")
         action, = set(re.findall(r"OWNER/pravo@\S+", self.project.read(".github/workflows/deploy.yml")))
@@ -88,9 +104,20 @@ class Pipeline(Case):
             "--artifact-server-addr=127.0.0.1", f"--local-repository={action}={self.tools.path}/setup",
             *[f"--local-repository=actions/{name}-artifact@v4={self.tools.path}/{name}"
               for name in ("upload", "download")],
-            *[f"--eventpath={self.tools.path}/event.json"] * (event == "pull_request"),
+            *[f"--eventpath={self.tools.path}/event.json"] * (event in ("pull_request", "workflow_dispatch")),
+            *["--workflows=.github/workflows/deploy.yml"] * (event == "workflow_dispatch"),
+            # `act` would take a tag of the commit for the branch.
+            f"--env=GITHUB_REF={self.shell('git symbolic-ref HEAD').strip()}",
             program=peers.program("act"), code=code)
         return done.stdout
+
+    def unapproved(self, gate, log):
+        """Keeps the artifact of a run that the gate refused, as GitHub would. Returns the digest in the message."""
+        found = re.search(f"Nobody has approved '{gate}'.* by hand.* 'approve' set to ([0-9a-f]{{64}})", log)
+        self.assertTrue(found, log)
+        environment = {"destroy": "dev", "shared": ""}.get(gate, gate)
+        self.shell(f"cp {self.home}/artifact-{environment} {self.tools.path}/changes-$(git rev-parse HEAD)-{found[1]}")
+        return found[1]
 
     def deployed(self, name="app"):
         return [json.load(self.s3.get_object(Bucket=f"states-{one}", Key=name)["Body"])["outputs"]["o"]["value"]
@@ -113,7 +140,7 @@ class Pipeline(Case):
         self.commit(root("app", "db", "a2"))
         self.s3.put_object(Bucket="states-prod", Key="db.tflock", Body=b'{"ID": "another run"}')
         self.act("pull_request")
-        self.assertRegex((self.home / "comment").read_text(), r"(?s)live/app \(prod\).*prod v2 d1 a2")
+        self.assertRegex(self.tools.read("comment"), r"(?s)live/app \(prod\).*prod v2 d1 a2")
         self.s3.delete_object(Bucket="states-prod", Key="db.tflock")
 
         self.ssm.delete_parameter(Name="gate-dev")
@@ -130,7 +157,7 @@ class Pipeline(Case):
         self.assertRegex(self.act("schedule", code=1), r"(?s)1 with drift.*live/db \(prod\): aws_ssm_parameter.a")
 
         self.shell("git reset -q --hard origin/main")
-        self.assertIn("A later commit has been deployed", self.act("push", code=1))
+        self.assertRegex(self.act("push", code=1), "❗.*A later commit has been deployed")  # the log also quotes scripts
         self.assertEqual(self.deployed("vpc"), ["dev v2", "prod v2"])
 
     def start_small(self, files):
@@ -148,13 +175,49 @@ class Pipeline(Case):
             self.shell("git reset -q --hard origin/main")
             self.commit({f"live/app/{name}.tf": f"locals {{ {name} = false }}\n"})
             self.act("pull_request")
-            self.assertIn("2 unchanged", (self.home / "comment").read_text())
+            self.assertIn("2 unchanged", self.tools.read("comment"))
         self.commit({"live/app/a.tf": "locals { a = false }\n"})
-        self.assertRegex(self.act("push", code=1), r"(?s)destroy terraform_data.mount.*Nobody has approved")
+        log = self.act("push", code=1)
+        self.assertIn("destroy terraform_data.mount", log)
         self.assertEqual(self.deployed(), ["dev 1", "prod 1"])
-        (self.home / "approvals").write_text('[{"state": "approved", "environments": [{"name": "destroy"}]}]')
+        self.act("workflow_dispatch", code=1, approve=self.unapproved("destroy", log))
+        self.assertEqual(self.deployed(), ["dev 0", "prod 1"])
+        self.reviewers_approve("destroy", "prod")
         self.act("push")
         self.assertEqual(self.deployed(), ["dev 0", "prod 0"])
+
+    def test_without_required_reviewers_a_manual_run_approves(self):
+        def applied():
+            return self.shell("git ls-remote origin refs/tags/applied").split()[0]
+
+        self.reviewers_approve()
+        before = applied()
+        self.start_small(root("app", "", "a") | {
+            "dns/main.tf": 'output "o" { value = 1 }\n' + block("terraform", block(
+                'backend "s3"', 'bucket = "states-dev"', 'key = "dns"', "use_path_style = true"))})
+        shared = self.unapproved("shared", self.act("push", code=1))
+        self.assertIn("no change set 0123", self.act("workflow_dispatch", code=1, approve=f"{shared} 0123"))
+        self.assertEqual(self.s3.list_objects_v2(Bucket="states-dev")["KeyCount"], 0)
+
+        # The digest of one group approves no other.
+        prod = self.unapproved("prod", self.act("workflow_dispatch", code=1, roots="live/app", approve=shared))
+        self.assertEqual([one["Key"] for one in self.s3.list_objects_v2(Bucket="states-dev")["Contents"]], ["app"])
+        # Nor does it approve another file under the same name.
+        self.shell(f"echo >> {self.tools.path}/changes-$(git rev-parse HEAD)-{prod}")
+        prod = self.unapproved("prod", self.act("workflow_dispatch", code=1, roots="live/app", approve=prod))
+        self.assertEqual(self.s3.list_objects_v2(Bucket="states-prod")["KeyCount"], 0)
+        reviewed = (self.home / "artifact-prod").read_bytes()
+        self.act("workflow_dispatch", roots="live/app", approve=prod)
+        self.assertEqual((self.home / "artifact-prod").read_bytes(), reviewed)
+        self.assertEqual((self.deployed(), applied()), (["dev a", "prod a"], before))
+
+        self.act("workflow_dispatch", approve=shared)
+        self.s3.head_object(Bucket="states-dev", Key="dns")
+        self.assertEqual(applied(), self.shell("git rev-parse HEAD").strip())
+        self.assertRegex(self.act("workflow_dispatch", roots="./..."), "stages=.*dns.*live/app")
+
+        self.shell("git switch -qc unmerged")
+        self.assertRegex(self.act("workflow_dispatch", code=1, roots="./..."), "❗.*Only main is deployed")
 
     def test_a_failed_apply_in_dev_stops_prod_and_no_example_is_deployed(self):
         def runs(command):
