@@ -124,13 +124,13 @@ void add_members_of_other_roots(const std::vector<RootDrift>& selected, const Ru
         open_for_reading(in_root(process, root.directory, root.environment), settings);
     Diagnostics ignored;
     if (const auto state = backend ? runtime::StateManager(std::move(*backend)).read(ignored) : std::nullopt)
-      out.names.merge(MemberRules(root.directory, *state).managed_in(*state).names);
+      out.add(MemberRules(root.directory, *state).managed_in(*state));
   }
 }
 
 void judge_gained_members(std::vector<RootDrift>& roots, const RunSettings& settings, const Environment& process) {
   ManagedMembers managed;
-  for (RootDrift& root : roots) managed.names.merge(root.managed.names);
+  for (const RootDrift& root : roots) managed.add(root.managed);
   const auto is_managed = [&](const GainedMembers& gained) {
     return std::ranges::all_of(gained.members, [&](const Member& member) { return managed.covers(member); });
   };

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <llvm/ADT/SmallVector.h>
+#include <llvm/ADT/StringRef.h>
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/files.h"
 #include "runtime/plan/secret_flow.h"
@@ -10,14 +12,50 @@
 
 namespace pravo::driver {
 
+namespace {
+
+// From its ARN. Empty for other clouds, and for a bucket, whose name is global.
+std::string account_of_object(const Value& object) {
+  const Value* arn = object.kind() == ValueKind::Object ? object.find("arn") : nullptr;
+  const std::string text = arn == nullptr ? "" : runtime::scalar_text(*arn);
+  llvm::SmallVector<llvm::StringRef, 6> fields;
+  llvm::StringRef(text).split(fields, ':', 5);
+  return fields.size() == 6 && fields[4] != "aws" ? fields[4].str() : "";
+}
+
+Value value_of_object(const runtime::InstanceObject& object) {
+  return object.value ? *object.value : runtime::json_document(object.attributes_json);
+}
+
+// An attachment has no ARN, so it is taken to be in the accounts of its provider's other objects.
+std::set<std::string> accounts_of_provider(const runtime::State& state, const std::string& provider) {
+  std::set<std::string> out;
+  state.for_each([&](const runtime::StateResource& resource) {
+    for (const runtime::StateInstance& instance : resource.instances)
+      if (resource.provider == provider && instance.current)
+        out.insert(account_of_object(value_of_object(*instance.current)));
+  });
+  out.erase("");
+  return out.empty() ? std::set<std::string>{""} : out;
+}
+
+}  // namespace
+
 std::string Member::digest() const {
   constexpr size_t kDigits = 16;
   return runtime::sha256_hex(name).substr(0, kDigits);
 }
 
+void ManagedMembers::add(const ManagedMembers& other) {
+  for (const auto& [name, where] : other.accounts) accounts[name].insert(where.begin(), where.end());
+}
+
 bool ManagedMembers::covers(const Member& member) const {
   for (std::string_view start = member.name;; start = start.substr(0, start.rfind(' '))) {
-    if (names.contains(start)) return true;
+    if (const auto found = accounts.find(start);
+        found != accounts.end() &&
+        (member.account.empty() || found->second.contains("") || found->second.contains(member.account)))
+      return true;
     if (start.find(' ') == std::string_view::npos) return false;
   }
 }
@@ -66,18 +104,22 @@ std::vector<Member> MemberRules::gained(const std::string& type, const Value& re
     if (!stored.members.contains(member.digest())) known.insert(member.name);
   std::vector<Member> out = evaluate(PreflightRule::Kind::MustBeManaged, type, [&] { return found; });
   std::erase_if(out, [&](const Member& member) { return known.contains(member.name); });
+  for (Member& member : out) member.account = account_of_object(found);
   return out;
 }
 
 ManagedMembers MemberRules::managed_in(const runtime::State& state) const {
   ManagedMembers out;
+  std::map<std::string, std::set<std::string>> by_provider;
   state.for_each([&](const runtime::StateResource& resource) {
     for (const runtime::StateInstance& instance : resource.instances) {
       if (resource.address.mode != ResourceMode::Managed || !instance.current) continue;
-      const runtime::InstanceObject& object = *instance.current;
-      const auto value = [&] { return object.value ? *object.value : runtime::json_document(object.attributes_json); };
-      for (Member& member : evaluate(PreflightRule::Kind::Manages, resource.address.type, value))
-        out.names.insert(std::move(member.name));
+      const auto value = [&] { return value_of_object(*instance.current); };
+      for (const Member& member : evaluate(PreflightRule::Kind::Manages, resource.address.type, value)) {
+        std::set<std::string>& accounts = by_provider[resource.provider];
+        if (accounts.empty()) accounts = accounts_of_provider(state, resource.provider);
+        out.accounts[member.name].insert(accounts.begin(), accounts.end());
+      }
     }
   });
   return out;

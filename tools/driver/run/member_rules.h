@@ -1,6 +1,7 @@
 // The rules, routes and policies that an object lists, and the resources that manage them (docs/reference/drift.md).
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -15,15 +16,18 @@ namespace pravo::driver {
 
 struct Member {
   std::string attribute;
-  std::string name;  // must not be shown
+  std::string name;       // must not be shown
+  std::string account{};  // of its object; empty if that is not known
 
   // For StoredDrift.
   std::string digest() const;
 };
 
 struct ManagedMembers {
-  std::set<std::string, std::less<>> names;
+  // By name, the accounts in which it is managed. An empty one may be any.
+  std::map<std::string, std::set<std::string>, std::less<>> accounts;
 
+  void add(const ManagedMembers& other);
   // A name also covers those that continue it after a space.
   bool covers(const Member& member) const;
 };
