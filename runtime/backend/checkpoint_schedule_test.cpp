@@ -41,3 +41,22 @@ TEST_CASE("results in quick succession share a checkpoint") {
   CHECK(writes_for({1, 2, 3, 6, 7}, true) == std::vector{5, 10});
   CHECK(writes_for({1, 2, 3, 6, 7}, false) == std::vector{15});
 }
+
+TEST_CASE("expedited results share a write after a pause of a second, or as long as the last write") {
+  const auto at = [](int milliseconds) {
+    return CheckpointSchedule::Clock::time_point{std::chrono::milliseconds(milliseconds)};
+  };
+  for (const auto& [took, due] : {std::pair{10, 1010}, std::pair{3000, 6000}}) {
+    CheckpointSchedule schedule({}, std::chrono::seconds(5));
+    schedule.add_result(at(0));
+    schedule.expedite();
+    CHECK(schedule.is_due(at(0), false));
+    schedule.begin_write(at(0));
+    schedule.end_write(at(took));
+    schedule.add_result(at(took));
+    CHECK_FALSE(schedule.is_due(at(due), false));
+    schedule.expedite();
+    CHECK_FALSE(schedule.is_due(at(due - 1), false));
+    CHECK(schedule.is_due(at(due), false));
+  }
+}

@@ -80,7 +80,7 @@ class JournalWriter : public StateWriter {
     // A change set may continue on another machine, where only the state can tell that this is done.
     if (action == Action::Create && !state.applies.deployment.id.empty() && file_.is_remote() &&
         (journal_ == nullptr || !journal_->has_mirror()))
-      must_write_ = true;
+      schedule_.expedite();
     if (journal_ == nullptr) return true;
     JournalRecord record = record_of(JournalRecord::Kind::Result, address, deposed, action);
     begun_.erase(record.address);
@@ -105,7 +105,7 @@ class JournalWriter : public StateWriter {
   bool checkpoint(State& state) override {
     auto now = std::chrono::steady_clock::now();
     if (!holds_lock(checkpoint_failures_)) return false;
-    if (!std::exchange(must_write_, false) && !schedule_.is_due(now, is_worth_an_upload())) return true;
+    if (!schedule_.is_due(now, is_worth_an_upload())) return true;
     schedule_.begin_write(now);
     state.compact();
     // The end will tell whether it matters: until then the journal has everything.
@@ -116,7 +116,7 @@ class JournalWriter : public StateWriter {
   }
 
   bool checkpoint_for_command(State& state) override {
-    if (!file_.is_remote()) schedule_.hurry();
+    if (!file_.is_remote() || schedule_.is_expedited()) schedule_.hurry();
     return checkpoint(state);
   }
 
@@ -224,7 +224,6 @@ class JournalWriter : public StateWriter {
   std::set<std::string> settled_;
   std::unique_ptr<Journal> journal_;
   std::map<std::string, std::pair<std::string, PlannedName>> begun_;  // creates under way, by address: time and name
-  bool must_write_ = false;  // at the next checkpoint, whatever the schedule says
   bool failed_ = false;
   std::atomic<bool> lost_ = false;  // an intent did not reach the disk
   Diagnostics checkpoint_failures_;

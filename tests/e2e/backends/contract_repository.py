@@ -115,6 +115,14 @@ class RepositoryContract(BackendCase):
             project.says(f"{APPLY} -environment=prod", 'stage = "prod"', cwd=root)
         project.says("plan -environment=prod ./...", "2 unchanged")
 
+    def test_the_creates_of_a_change_set_share_writes(self):
+        project = self.repository({"main.tf": self.backend("db") + 'resource "terraform_data" "a" { count = 200 }'})
+        for command in ("init", "plan -out=../changes ./...", "apply ../changes"):
+            project.says(command)
+        state = json.loads(project.run("state", "pull").stdout)
+        self.assertEqual(len(state["resources"][0]["instances"]), 200)
+        self.assertLess(state["serial"], 100)
+
     def test_a_killed_change_set_continues_in_a_new_clone(self):
         def step(name, command, *lines):
             return block(f'resource "terraform_data" "{name}"', "triggers_replace = uuid()", *lines,
