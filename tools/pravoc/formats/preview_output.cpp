@@ -165,6 +165,8 @@ driver::Review joined_review(const driver::Preview& preview) {
           {warning.sentence, warning.detail.empty() ? root_label(root) : prefix + warning.detail, warning.help});
     for (const driver::ReviewChange& change : review.changes)
       all.changes.emplace_back(change).address.insert(0, prefix);
+    if (!review.preflight.empty()) all.preflight.mode = review.preflight.mode;
+    for (const auto& [type, creates] : review.preflight.uncovered) all.preflight.uncovered[type] += creates;
     for (const runtime::PreflightResult& result : review.preflight.checks)
       all.preflight.checks.emplace_back(result).address.insert(0, prefix);
   }
