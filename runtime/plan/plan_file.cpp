@@ -201,12 +201,13 @@ uint64_t version_of(const Plan& plan) {
 }
 
 // All but the last record.
-void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
+void stream_records(const Plan& plan, StateSchemas& schemas, std::string_view entered, TextSink sink) {
   std::string out = fmt::format("{}{}}}\n", kMagic, version_of(plan));
   {
     Record record(out, "plan");
     // It comes before every address.
     if (is_cue(plan.addresses())) record.text("language", kSpecificationLanguage);
+    record.text("entered", entered);
     record.texts("tags", plan.tags);
     record.texts("changed_tags", plan.changed_tags);
     record.text("mode", mode_text(plan.mode));
@@ -325,13 +326,13 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
 }  // namespace
 
 bool write_plan(const Plan& plan, StateSchemas& schemas, const std::string& path, Diagnostics& diags,
-                const Cipher* cipher) {
+                const Cipher* cipher, std::string_view entered) {
   FileError error;
   WriteOptions options;
   options.durable = false;  // the digest tells a plan that was cut off, and another one is soon made
   auto text = [&](TextSink file) {
     Sha256 hash;
-    stream_records(plan, schemas, [&](std::string_view part) {
+    stream_records(plan, schemas, entered, [&](std::string_view part) {
       hash.add(part);
       file(part);
     });

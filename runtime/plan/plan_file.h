@@ -30,8 +30,15 @@ std::optional<std::string> decrypted(std::string stored, std::string_view name, 
 bool looks_like_plan(std::string_view text);
 bool is_plan_of_terraform(std::string_view text);
 
+// `entered` is the DIR of `plan DIR`.
 bool write_plan(const Plan& plan, StateSchemas& schemas, const std::string& path, Diagnostics& diags,
-                const Cipher* cipher = nullptr);
+                const Cipher* cipher = nullptr, std::string_view entered = {});
+struct PlanOrigin {
+  std::string entered;  // as it was given to write_plan()
+  std::string root;     // as in ReviewRecord
+};
+// Reads only the start of the file. Empty if that is no unencrypted plan.
+PlanOrigin origin_of_plan(const std::string& path);
 // A plan to be carried out: one that ended in errors is refused.
 std::optional<Plan> read_plan(const std::string& path, Diagnostics& diags, const Cipher* cipher = nullptr);
 // The two halves of read_plan(), for a caller that needs the cipher only if the file is encrypted.

@@ -1,4 +1,6 @@
 // Parses saved plans.
+#include <fstream>
+
 #include <fmt/format.h>
 
 #include "ir/base/encoding.h"
@@ -11,6 +13,7 @@
 #include "runtime/plan/plan_file.h"
 #include "runtime/plan/value_text.h"
 #include "runtime/support/digest.h"
+#include "runtime/support/file_io.h"
 #include "runtime/support/json_fields.h"
 
 namespace pravo::runtime {
@@ -527,10 +530,35 @@ class PlanParser {
 
 }  // namespace
 
+PlanOrigin origin_of_plan(const std::string& path) {
+  // A pipe can be read only once.
+  if (is_special_file(path)) return {};
+  std::ifstream file(path);
+  std::string line(kMagic.size(), ' ');
+  if (!file.read(line.data(), static_cast<std::streamsize>(line.size())) || !looks_like_plan(line) ||
+      !std::getline(file, line) || !std::getline(file, line))
+    return {};
+  PlanOrigin out;
+  JsonReader reader(line);
+  read_members(reader, [&](std::string_view) {
+    read_members(reader, [&](std::string_view key) {
+      if (key == "entered")
+        out.entered = read_text(reader);
+      else if (key == "review")
+        read_text_fields(reader, {{"root", out.root}});
+      else
+        reader.skip_value();
+    });
+  });
+  return out;
+}
+
 std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Diagnostics& diags) {
   constexpr std::string_view kCopyUnchanged = "copy a saved plan as a binary file, or plan again";
   if (!looks_like_plan(text)) {
-    if (is_plan_of_terraform(text))
+    if (is_plan_of_terraform(text) && text.find("tfconfig/") == std::string_view::npos)
+      diags.emit({}, diag::PlanDamaged, name, "it is a zip archive").help("unpack it, and name the file that it holds");
+    else if (is_plan_of_terraform(text))
       diags.emit({}, diag::PlanDamaged, name, "it appears to be a Terraform plan file")
           .help(
               "use it with `terraform show` or `terraform apply`, or create a pravoc plan with `pravoc plan "

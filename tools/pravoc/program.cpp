@@ -231,6 +231,7 @@ int run_program(Session& session, int argc, char** argv) {
     // Otherwise `login -help` would show the general help.
     if (const std::string why = left_out_message(arguments.front()); !why.empty()) throw CLI::ValidationError(why);
     settle_empty_values(app, arguments);
+    enter_root_operand(app, arguments, session);
     std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
     app.parse(reversed);
   } catch (const CLI::CallForHelp&) {
@@ -246,11 +247,9 @@ int run_program(Session& session, int argc, char** argv) {
     }
     if (!command.empty()) command += ' ';
     report_usage_error(session, message);
-    suggest_chdir(app, arguments);
     session.err().write(fmt::format("Run `pravoc {}-help` for usage.\n", command));
     return kError;
   }
-  if (session.exit_code == kError) suggest_chdir(app, arguments);
   if (session.exit_code == kError && !session.display.entered.empty())
     print_note(fmt::format("the paths and commands above are relative to `{}`", printable(session.display.entered)));
   if (!json_into.finish())

@@ -2,13 +2,14 @@
 """`DIR`, `DIR/...` and `-environment` mean the same in every command that takes them."""
 import json
 import re
+import shutil
 import unittest
 from xml.etree import ElementTree
 
 from advice import follow, offered, shell
 from project_case import ProjectCase, block
 
-COMMANDS = ("check", "validate", "fmt", "test", "init", "plan", "drift")  # run_compare.py has `compare`
+COMMANDS = ("check", "validate", "fmt", "test", "init", "plan", "drift", "audit")  # run_compare.py has `compare`
 ROOT = block('resource "terraform_data" "a"', "input = basename(path.cwd)")
 BROKEN = block('output "o"', "value = var.missing")
 SIZED = block('variable "size"', "type = number") + block('output "o"', 'value = ["a", "b"][var.size]')
@@ -63,7 +64,8 @@ class Directories(ProjectCase):
         for arguments in ("app", "app/...", "-chdir=net ../app"):
             self.says(f"plan -detailed-exitcode {arguments}")
         self.says("plan -destroy app", "1 to destroy")
-        self.says("apply -auto-approve net", "cd net && pravoc apply", code=1)
+        self.says("apply -auto-approve net/", "lacks its file name", "write `net`", code=1)
+        self.says("apply -auto-approve -target=terraform_data.a net", "1 added")
 
     def test_the_offered_apply_works_where_the_plan_was_typed(self):
         # `path.cwd` is in the plan, so an apply that selects the root in another way fails.
@@ -109,19 +111,74 @@ class Directories(ProjectCase):
         self.write("pravoc.hcl", block("plan", "strict = true", "incremental = true"))
         self.says("check net", "`incremental` has no effect", "1 warning")
 
-    def test_other_commands_suggest_chdir(self):
+    def test_a_saved_plan_applies_where_it_was_asked_for(self):
+        self.pravoc("init", "-q", program="git")
+        ways = [(".", "app", ".", "saved"), (".", "app", "app", "../saved"), (".", "app", ".", "app saved"),
+                ("net", "../app", "net", "../saved"), (".", str(self.path / "app"), ".", "saved")]
+        self.write("app/app/main.tf", ROOT)
+        for number, (start, root, cwd, arguments) in enumerate(ways):
+            self.write("app/main.tf", ROOT.replace("basename(path.cwd)", f"[path.cwd, {number}]"))
+            self.says(f"plan -out={self.path}/saved {root}", cwd=start)
+            self.says(f"apply {arguments}", "Apply complete", cwd=cwd)
+            self.says("plan -detailed-exitcode app")
+        self.assertEqual([path.parent.name for path in self.path.glob("**/*.tfstate")], ["app"])
+        self.says("apply app/... saved", "either the file or the directories", code=1)
+
+    def test_a_plan_does_not_lead_from_a_second_clone_into_the_first(self):
+        self.says(f"plan -out=saved {self.path}/app")
+        clone = shutil.copytree(self.path, self.home / "clone")
+        first, self.project.path = self.path, clone
+        self.says("apply saved", "1 added")
+        self.assertEqual([(top / "app/terraform.tfstate").exists() for top in (first, clone)], [False, True])
+
+    def test_apply_takes_several_roots(self):
+        for arguments in "app net", "app/... net/...":
+            self.assertRegex(self.says(f"apply -auto-approve {arguments}"), "(?s)app.*net")
+            for root in "app", "net":
+                self.says(f"destroy -auto-approve {root}", "1 destroyed")
+
+    def test_commands_of_one_root_take_its_directory_first(self):
+        self.write("net/more.tf", block('output "app"', 'value = "of net"'))
         self.apply("./...")
-        for command in ("output", "state list", "audit", "show", "refresh"):
-            self.says(f"{command} net", "replace the argument with `-chdir=net`", code=1)
-            self.says(f"{command} -chdir=net")
-        targeted = "destroy -auto-approve -target=terraform_data.absent"
-        self.says(f"{targeted} net", "replace the argument with `-chdir=net`", code=1)
-        self.says(f"{targeted} -chdir=net", "0 destroyed")
-        self.write("net/broken/main.tf", "{")
-        for command in ("output missing", "-chdir=net output broken", "apply net",
-                        *(f"{name} net/broken" for name in ("check", "validate", "init", "plan", "test"))):
-            self.assertNotIn("takes no directory", self.says(command, code=1))
-        self.assertNotIn("takes no directory", self.says("fmt -wrong net", code=1))
+        for command in ("output {}", "output {} app", "output -raw {} app", "state list {}", "state pull {}", "audit {}",
+                        "show {}", "graph {}", "workspace show {}", "state show {} terraform_data.a"):
+            self.assertEqual(self.says(command.format("net")), self.says(command.format(""), cwd="net"), command)
+        self.says("destroy -auto-approve ./...", "works on one root", code=1)
+        self.says("destroy -auto-approve net app", "unexpected argument", code=1)
+        self.says("destroy net -auto-approve -target terraform_data.absent", "0 destroyed")
+        self.write("copy", self.out("state", "pull", "net"))
+        self.says("state rm net terraform_data.a")
+        self.says("state push -force net copy")
+        self.says("destroy -auto-approve -json-into=events net", "1 destroyed")
+        self.assertIn("apply_complete", self.read("events"))
+        self.says("state list app", "terraform_data.a")
+
+    def test_a_name_in_a_state_wins_over_a_directory(self):
+        self.write({"net/more.tf": block('output "app"', 'value = "of net"'),
+                    "net/app/main.tf": block('output "o"', 'value = "below"')})
+        self.apply("net", "net/app")
+        self.says("output app", "of net", cwd="net")
+        self.says("output -state=net/terraform.tfstate app", "of net")
+        self.says("output ./app", "below", cwd="net")
+
+    def test_audit_reads_every_root_and_environment(self):
+        self.write({"pravoc.hcl": block('roots "app"', 'environments = ["dev", "prod"]', "workspace = environment"),
+                    "app/more.tf": block('resource "terraform_data" "b"', 'count = terraform.workspace == "dev" ? 0 : 1',
+                                         'triggers_replace = sensitive("Kw82nVx5")')})
+        self.apply("./...")
+        said = self.says("audit -strict ./...", "Root app (prod):\nterraform_data.b[0]", "Root net:\nNo secrets", code=1)
+        self.assertNotIn("Kw82nVx5", said)
+        self.says("audit -strict -environment=dev ./...")
+        self.write("net/terraform.tfstate", "{")
+        self.assertEqual([(root["directory"], root["environment"], root["errored"], len(root["secrets"]))
+                          for root in self.json("audit", "-json", "./...", code=1)["roots"]],
+                         [("app", "dev", False, 0), ("app", "prod", False, 1), ("net", "", True, 0)])
+        self.says("audit .", "`DIR/...`", code=1)
+
+    def test_a_zipped_change_set_is_not_called_a_plan_of_terraform(self):
+        self.says("plan -out=changes ./...")
+        shutil.make_archive(self.path / "artifact", "zip", self.path, "changes")
+        self.assertNotIn("Terraform", self.says("apply artifact.zip", "unpack it", code=1))
 
     def test_advice_names_the_directory(self):
         self.says("check", "`DIR/...`")
@@ -129,7 +186,7 @@ class Directories(ProjectCase):
             self.says(command, "`DIR/...`", code=1)
         self.says("init app", "`pravoc plan app`")
         self.says("plan -out=saved app")
-        self.says("apply saved", "made in the directory `app`", code=1)
+        self.says("apply ../saved", "made in the directory `app`", cwd="net", code=1)
 
     def test_a_variable_file_of_the_starting_directory_is_not_passed_over_silently(self):
         self.write({"app/more.tf": SIZED, "app/dev.tfvars": "size = 0"})

@@ -50,8 +50,9 @@ bool with_run(const RunRequest& request, const RunHost& host, RunPurpose purpose
   return run && work(*run) && run->close();
 }
 
-void save_plan(Run& run, const runtime::Plan& plan, const std::string& path, Diagnostics& diags) {
-  runtime::write_plan(plan, run.schemas(), run.host().environment.resolve(path), diags, run.plan_cipher());
+void save_plan(Run& run, const runtime::Plan& plan, const RunRequest& request, Diagnostics& diags) {
+  runtime::write_plan(plan, run.schemas(), run.host().environment.resolve(request.out), diags, run.plan_cipher(),
+                      request.entered);
 }
 
 void record_findings(const Run& run, runtime::Plan& plan) {
@@ -115,7 +116,7 @@ std::unique_ptr<runtime::Plan> plan_with_options(Run& run, const RunRequest& req
     listener.partly_planned(*result.plan);
   if (request.out.empty()) return nullptr;
   record_findings(run, *result.plan);
-  save_plan(run, *result.plan, request.out, run.diags);
+  save_plan(run, *result.plan, request, run.diags);
   return nullptr;
 }
 
@@ -170,11 +171,11 @@ bool show_and_save(Run& run, const RunRequest& request, runtime::Plan& plan) {
           !runtime::is_special_file(run.host().environment.resolve(request.out)),
       [&] { run.host().listener.planned(plan); },
       [&] {
-        if (saves) save_plan(run, plan, request.out, of_saving);
+        if (saves) save_plan(run, plan, request, of_saving);
       });
   // Reviewers get a comment from it, and no release applies an errored plan.
   plan.errored |= !accepted;
-  if (!accepted && !request.out.empty()) save_plan(run, plan, request.out, of_saving);
+  if (!accepted && !request.out.empty()) save_plan(run, plan, request, of_saving);
   const bool good = accepted && !of_saving.has_errors();
   if (!request.out.empty() && !of_saving.has_errors() && run.plan_exposes_state())
     of_saving.emit({}, diag::NotEncrypted, "plan");

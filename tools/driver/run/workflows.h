@@ -12,6 +12,7 @@ namespace pravo::driver {
 
 struct RunRequest : RunSettings, PlanRequest {
   std::string out;              // where to save the plan
+  std::string entered;          // the DIR of the command, which a saved plan records
   std::string plan_file;        // the saved plan to apply
   std::string generate_config;  // the file to write
   std::string generate_moves;   // likewise

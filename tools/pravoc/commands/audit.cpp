@@ -2,17 +2,26 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/repository.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/audit.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/compile/language.h"
+#include "tools/driver/preview/root_runs.h"
+#include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/commands/state_session.h"
+#include "tools/pravoc/commands/visit_roots.h"
+#include "tools/pravoc/formats/affected_output.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/terminal/terminal.h"
 #include "tools/pravoc/ui/report.h"
 
@@ -20,9 +29,11 @@ namespace pravo::cli {
 
 namespace {
 
+using Json = nlohmann::ordered_json;
 using runtime::RecordedSecret;
 
 struct AuditOptions {
+  std::vector<std::string> roots;
   std::string path;
   std::vector<std::string> tags;
   bool json = false;
@@ -32,12 +43,19 @@ struct AuditOptions {
 // Which secrets of the configuration in this directory reach a place, by the place as `check -prove` names it.
 using Origins = std::map<std::string, std::vector<std::string>>;
 
-std::optional<passes::Proof> prove_directory(const AuditOptions& audit, bool specification, const Session& session) {
+struct Analysis {
+  explicit Analysis(const driver::Compilation& c) : proof(c.proof), has_errors(c.diags.has_errors()) {}
+
+  std::optional<passes::Proof> proof;
+  bool has_errors;
+};
+
+Analysis analyse_directory(const AuditOptions& audit, bool specification, const Session& session) {
   if (specification) {
     driver::RootOptions root;
     root.tags = audit.tags;
     root.prove = true;
-    return driver::check_root(root)->compilation->proof;
+    return Analysis(*driver::check_root(root)->compilation);
   }
   driver::CompileOptions options;
   options.tags = audit.tags;
@@ -45,7 +63,7 @@ std::optional<passes::Proof> prove_directory(const AuditOptions& audit, bool spe
   options.sources = driver::CompileOptions::Sources::Optional;
   options.read_variables = false;
   options.prove = true;
-  return driver::compile(options)->proof;
+  return Analysis(*driver::compile(options));
 }
 
 Origins find_origins(const std::optional<passes::Proof>& proof) {
@@ -129,8 +147,7 @@ void show_text(const std::vector<RecordedSecret>& secrets, const Origins& origin
   session.out().write(text);
 }
 
-void show_json(const std::vector<RecordedSecret>& secrets, const Origins& origins, Session& session) {
-  using Json = nlohmann::ordered_json;
+Json secrets_json(const std::vector<RecordedSecret>& secrets, const Origins& origins) {
   Json list = Json::array();
   for (const RecordedSecret& secret : secrets) {
     Json item{{"address", secret.address}, {"path", secret.place}, {"reason", runtime::reason_text(secret.reason)}};
@@ -140,7 +157,11 @@ void show_json(const std::vector<RecordedSecret>& secrets, const Origins& origin
     if (!secret.ephemeral.empty()) item["ephemeral"] = secret.ephemeral;
     list.push_back(std::move(item));
   }
-  Json out{{"format_version", "1.0"}, {"secrets", std::move(list)}};
+  return list;
+}
+
+void show_json(const char* member, Json list, Session& session) {
+  const Json out{{"format_version", "1.0"}, {member, std::move(list)}};
   session.out().write(out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
 }
 
@@ -152,20 +173,23 @@ void note_remote_outputs(const runtime::State& state) {
       "misses any secret among them; to find those, run `pravoc check ./...` in a directory above both roots");
 }
 
-void run_audit(const AuditOptions& options, Session& session) {
+// Prints the text, unless JSON is asked for. Returns the secrets as JSON, or nothing after an error.
+std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
   Diagnostics diags;
   ProviderSchemas schemas;
   std::vector<RecordedSecret> secrets;
   std::string name = options.path;
+  bool has_state = true;
   if (!options.path.empty()) {
     runtime::FileError error;
     std::optional<std::string> text = runtime::read_file(options.path, error);
     if (!text) {
       std::string reason = error.code != 0 ? error.what : fmt::format("file `{}` does not exist", options.path);
-      return report_error(session, diag::UnusableInput.kind, reason);
+      report_error(session, diag::UnusableInput.kind, reason);
+      return {};
     }
     text = driver::plain_text(state_host(session), std::move(*text), options.path);
-    if (!text) return;
+    if (!text) return {};
     if (runtime::looks_like_plan(*text)) {
       if (std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags)) {
         secrets = runtime::audit_plan(*plan, schemas.providers);
@@ -177,28 +201,78 @@ void run_audit(const AuditOptions& options, Session& session) {
     }
   } else {
     const std::optional<std::string> workspace_tag = driver::find_workspace_tag(state_host(session));
-    if (!workspace_tag) return;
+    if (!workspace_tag) return {};
     // Otherwise the tags only tell where the secrets come from.
     if (!workspace_tag->empty()) session.tags = options.tags;
     std::optional<driver::ReadState> read = driver::read_state(state_host(session), "");
-    if (!read) return;
+    if (!read) return {};
     // A misspelt environment must not pass for one without secrets.
-    if (!read->found && !workspace_tag->empty())
-      return report_error(session, diag::UnusableInput.kind,
-                          fmt::format("there is no state at `{}`; check the tag `{}`", read->path, *workspace_tag));
+    if (!read->found && !workspace_tag->empty()) {
+      report_error(session, diag::UnusableInput.kind,
+                   fmt::format("there is no state at `{}`; check the tag `{}`", read->path, *workspace_tag));
+      return {};
+    }
     name = read->path;
+    has_state = read->found;
     secrets = runtime::audit_state(read->state, schemas.providers);
     note_remote_outputs(read->state);
   }
   report_faults(session, diags);
-  if (diags.has_errors()) return;
+  if (diags.has_errors()) return {};
   const bool specification = driver::is_specification_directory(".");
-  Origins origins = find_origins(prove_directory(options, specification, session));
-  if (options.json)
-    show_json(secrets, origins, session);
-  else
-    show_text(secrets, origins, name, specification, session);
+  const Analysis analysis = analyse_directory(options, specification, session);
+  // The file that does not load may be the one that names the backend.
+  if (!has_state && analysis.has_errors && !session.display.entered.empty()) {
+    report_error(session, diag::UnusableInput.kind,
+                 "no state was found, and the configuration has errors; `pravoc check` lists them");
+    return {};
+  }
+  const Origins origins = find_origins(analysis.proof);
+  if (!options.json) show_text(secrets, origins, name, specification, session);
   if (options.strict && !secrets.empty()) session.exit_code = kError;
+  return secrets_json(secrets, origins);
+}
+
+void audit_roots(const AuditOptions& options, Session& session) {
+  affected::AffectedRoots listing = driver::find_runnable_roots(root_query(options.roots, ""));
+  if (!listing.error.empty()) return report_error(session, diag::AffectedFailed.kind, listing.error);
+  listing.cycles.clear();
+  session.err().write(affected_warnings(listing, false));
+  if (listing.roots.empty()) return report_error(session, diag::UnusableInput.kind, "there is no root to audit");
+  Json list = Json::array();
+  const std::vector<std::string> failed = visit_roots(listing.roots, session, [&](const affected::AffectedRoot& root) {
+    if (!options.json)
+      session.out().write(fmt::format("{}Root {}:\n", list.empty() ? "" : "\n", runtime::visible_line(root.label())));
+    std::optional<Json> secrets;
+    if (root.kind == "terragrunt")
+      report_error(
+          session, diag::UnusableInput.kind,
+          "only Terragrunt knows the state of a unit; save it with `terragrunt state pull`, and audit that file");
+    else
+      secrets = audit_one(options, session);
+    session.tags.clear();
+    list.push_back({{"directory", root.directory},
+                    {"environment", root.environment},
+                    {"errored", !secrets},
+                    {"secrets", secrets.value_or(Json::array())}});
+    return secrets.has_value();
+  });
+  if (options.json) show_json("roots", std::move(list), session);
+  if (!failed.empty())
+    report_error(session, diag::RootsFailed.kind, fmt::format("`audit` failed in `{}`", fmt::join(failed, "`, `")));
+}
+
+void run_audit(AuditOptions& options, Session& session) {
+  enter_only_directory(options.roots, {&options.path}, session);
+  if (!options.roots.empty() && !options.path.empty())
+    throw CLI::ValidationError("a file belongs to one root; pass either the file or the directories");
+  if (!options.roots.empty()) return audit_roots(options, session);
+  // Otherwise a mistyped directory would pass for a root without secrets.
+  if (options.path.empty() && !session.display.entered.empty() && !driver::has_sources("."))
+    return report_error(session, diag::UnusableInput.kind,
+                        "the directory has no configuration; `DIR/...` audits the roots below it");
+  if (std::optional<Json> secrets = audit_one(options, session); secrets && options.json)
+    show_json("secrets", std::move(*secrets), session);
 }
 
 }  // namespace
@@ -207,6 +281,7 @@ void add_audit_command(CLI::App& app, Session& session) {
   auto* command = app.add_subcommand(
       "audit", "List the secrets in a state or saved plan, without their values, and how to avoid storing them");
   auto options = std::make_shared<AuditOptions>();
+  add_directory_arguments(*command, options->roots, "root");
   command->add_option("FILE", options->path, "State file or saved plan (default: the current state)");
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->add_flag("--strict", options->strict, "Exit with an error if any secret is found");

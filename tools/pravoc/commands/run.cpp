@@ -7,9 +7,11 @@
 
 #include "ir/base/large_pages.h"
 #include "ir/base/path.h"
-#include "ir/diagnostics/runtime.h"
+#include "runtime/plan/plan_file.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/language.h"
 #include "tools/driver/deploy/change_set_file.h"
+#include "tools/driver/run/plan_review.h"
 #include "tools/pravoc/commands/deploy.h"
 #include "tools/pravoc/commands/preview.h"
 #include "tools/pravoc/commands/recover.h"
@@ -30,15 +32,35 @@ namespace pravo::cli {
 
 namespace {
 
+// After `plan -out=saved DIR`, `apply saved` selects the same root, unless it runs there already.
+void select_planned_root(RunOptions& options) {
+  if (options.plan_file.empty() || !options.roots.empty()) return;
+  const runtime::PlanOrigin origin = runtime::origin_of_plan(options.plan_file);
+  if (!origin.entered.empty() && origin.root != driver::name_of_root({}) && driver::has_sources(origin.entered))
+    options.roots = {origin.entered};
+}
+
+// Otherwise `apply -auto-approve $DIR/$PLAN` with an unset PLAN would apply what nobody has reviewed.
+void refuse_missing_plan_name(const RunOptions& options) {
+  if (options.auto_approve && options.roots.size() == 1 && options.plan_file.empty() && options.roots[0].ends_with('/'))
+    throw CLI::ValidationError(fmt::format(
+        "`{}` may be the path of a plan that lacks its file name; to apply the root without a plan, write `{}`",
+        printable(options.roots[0]), printable(clean_path(options.roots[0]))));
+}
+
 // `plan DIR` is an ordinary plan, unless it has an option that only a preview has.
 void enter_only_root(RunOptions& options, Session& session) {
   if (!options.since.empty() || !options.only.empty() || options.markdown) return;
-  std::vector<std::string*> paths{&options.out, &options.timings_out};
+  select_planned_root(options);
+  std::vector<std::string*> paths{&options.out, &options.timings_out, &options.plan_file};
   for (std::string& policy : options.policies) paths.push_back(&policy);
-  std::error_code ignored;
-  const std::filesystem::path start = std::filesystem::current_path(ignored);
   enter_only_directory(options.roots, paths, session);
   if (session.display.entered.empty()) return;
+  std::error_code ignored;
+  const std::filesystem::path start = session.display.left;
+  // Relative, so that a plan never leads from a second clone into the first.
+  const std::filesystem::path entered = session.display.entered;
+  options.entered = entered.is_relative() ? entered : std::filesystem::relative(entered, start, ignored);
   // A shell completes the names of the directory in which the command is typed.
   for (const frontend::VarArgument& argument : options.variables)
     if (argument.is_file && std::filesystem::exists(start / argument.text, ignored) &&
@@ -64,14 +86,6 @@ bool run_why(const RunOptions& options, Session& session) {
 
 bool run_apply(const RunOptions& options, Session& session) {
   if (!options.roots.empty() || driver::is_change_set_file(options.plan_file)) return run_deployment(options, session);
-  // Otherwise `apply -auto-approve $DIR/$PLAN` with an unset PLAN would apply what nobody has reviewed.
-  if (std::error_code ignored; !options.json && std::filesystem::is_directory(options.plan_file, ignored)) {
-    report_error(session, diag::PlanUnreadable.kind,
-                 fmt::format("`{0}` is a directory, not a plan; run `cd {0} && pravoc apply`, or `pravoc apply "
-                             "{0}/...` for all of its roots and environments",
-                             runtime::shell_word(clean_path(options.plan_file))));
-    return false;
-  }
   const RunSession run(session, options);
   if (options.plan_file.empty()) return driver::apply_changes(options, run.host);
   // Beside the many operations of a large plan it takes no time to give back its text, and the syntax, once they are
@@ -142,6 +156,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       add_show_sensitive_flag(*command, session.display);
     command->callback([options, variables, &row, &session] {
       options->variables = variables.values();
+      refuse_missing_plan_name(*options);
       enter_only_root(*options, session);
       refuse_contradictions(row.kind, *options);
       if (!options->roots.empty() && session.display.show_sensitive)

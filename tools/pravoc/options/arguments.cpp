@@ -187,11 +187,28 @@ bool is_eval(const CLI::App& command) {
 
 bool has_dash(std::string_view word) { return word.size() > 1 && word.starts_with('-'); }
 
+bool takes_next_word(const CLI::Option& option, std::string_view word) {
+  return option.get_items_expected_min() > 0 && word.find('=') == std::string_view::npos;
+}
+
+}  // namespace
+
 size_t required_operands(const CLI::App& command) {
   return command.get_options([](const CLI::Option* o) { return o->get_positional() && o->get_required(); }).size();
 }
 
-}  // namespace
+std::vector<size_t> find_operands(const NamedCommand& named, const std::vector<std::string>& arguments) {
+  std::vector<size_t> out;
+  bool has_options = true;
+  for (size_t i = named.end; i < arguments.size(); ++i)
+    if (!has_options || !has_dash(arguments[i]))
+      out.push_back(i);
+    else if (arguments[i] == "--")
+      has_options = false;
+    else if (const CLI::Option* option = find_option(named.command, arguments[i]))
+      i += takes_next_word(*option, arguments[i]) ? 1 : 0;
+  return out;
+}
 
 void set_expression_apart(const CLI::App& app, std::vector<std::string>& arguments) {
   const CLI::App* command = &app;
@@ -205,8 +222,7 @@ void set_expression_apart(const CLI::App& app, std::vector<std::string>& argumen
       else
         ++operands;
     } else if (const CLI::Option* option = find_option(command, *at)) {
-      if (option->get_items_expected_min() == 0 || at->find('=') != std::string::npos || at + 1 == arguments.end())
-        continue;
+      if (!takes_next_word(*option, *at) || at + 1 == arguments.end()) continue;
       ++at;
       if (!has_dash(*at)) continue;
       *at = option->get_name() + '=' + *at;

@@ -31,6 +31,10 @@ struct NamedCommand {
 };
 NamedCommand find_command(const CLI::App& app, const std::vector<std::string>& arguments);
 
+// The indexes of the arguments after the command that are neither options nor their values.
+std::vector<size_t> find_operands(const NamedCommand& named, const std::vector<std::string>& arguments);
+size_t required_operands(const CLI::App& command);
+
 // Terraform's TF_CLI_ARGS and TF_CLI_ARGS_COMMAND (`TF_CLI_ARGS_state_list`): their words, split as a shell does, come
 // after the command and before what was typed. `arguments` are not normalised yet. Returns the name of a variable
 // that ends inside of quotes, or nothing.

@@ -1,9 +1,11 @@
 #include "tools/pravoc/options/directory_arguments.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 #include <CLI/CLI.hpp>
 
 #include "ir/base/working_directory.h"
@@ -11,9 +13,38 @@
 #include "tools/driver/compile/language.h"
 #include "tools/driver/repository/directories.h"
 #include "tools/pravoc/options/arguments.h"
-#include "tools/pravoc/terminal/terminal.h"
 
 namespace pravo::cli {
+
+namespace {
+
+constexpr std::string_view kCommandsOfOneRoot[] = {"console", "destroy", "force-unlock", "graph",   "import",
+                                                   "output",  "query",   "recover",      "refresh", "show",
+                                                   "state",   "taint",   "untaint",      "why",     "workspace"};
+
+// In a root, `output vpc` names an output even if there is a directory `vpc`.
+bool may_name_part_of_state(const CLI::App& command, const std::vector<std::string>& arguments,
+                            const std::string& operand) {
+  const auto is_state_option = [](const std::string& word) {
+    return word == "--state" || word.starts_with("--state=");
+  };
+  std::error_code ignored;
+  return operand.find('/') == std::string::npos && operand != "." && operand != ".." &&
+         !command.get_options([](const CLI::Option* option) { return option->get_positional(); }).empty() &&
+         (driver::has_sources(".") || std::ranges::any_of(arguments, is_state_option) ||
+          std::filesystem::exists("terraform.tfstate", ignored) ||
+          std::filesystem::exists("terraform.tfstate.d", ignored));
+}
+
+void keep_typed_paths(CLI::App& command, const Display& display) {
+  const auto from_start = [&display](const std::string& path) {
+    return path.empty() || path == "-" ? path : (std::filesystem::path(display.left) / path).string();
+  };
+  for (const char* name : {"PATH", "--plan", "--json-into", "--timings-out", "--policy"})
+    if (CLI::Option* option = command.get_option_no_throw(name)) option->transform(from_start);
+}
+
+}  // namespace
 
 void add_directory_arguments(CLI::App& command, std::vector<std::string>& arguments, std::string_view noun) {
   // Other words stay unexpected arguments, which are not quoted after -var: one may be the value of a variable.
@@ -36,6 +67,7 @@ void enter_only_directory(std::vector<std::string>& arguments, const std::vector
     if (!path->empty()) *path = std::filesystem::absolute(*path);
   session.display.entered = std::exchange(arguments, {})[0];
   std::error_code error;
+  session.display.left = std::filesystem::current_path(error);
   std::filesystem::current_path(session.display.entered, error);
   // `path.cwd` is then the root, as it is with `DIR/...`, even after `-chdir`.
   if (!error) error = change_process_directory(".");
@@ -44,17 +76,20 @@ void enter_only_directory(std::vector<std::string>& arguments, const std::vector
         fmt::format("cannot change to directory `{}`: {}", printable(session.display.entered), error.message()));
 }
 
-void suggest_chdir(const CLI::App& app, const std::vector<std::string>& arguments) {
-  const auto [end, command, words] = find_command(app, arguments);
-  // The commands with -environment work on a root. `apply` gives advice of its own.
-  if (command == nullptr || end == arguments.size() || words == "apply" ||
-      command->get_option_no_throw("--environment") == nullptr || command->get_option_no_throw("DIR") != nullptr)
-    return;
-  // In a root, `output vpc` names an output even if there is a directory `vpc`.
-  if (driver::has_sources(".") || !driver::has_sources(arguments.back())) return;
-  // A whole command to copy would lack the user's options, such as the -target of a destroy.
-  print_note(fmt::format("`{}` takes no directory; to select that root, replace the argument with `-chdir={}`", words,
-                         printable(runtime::shell_word(arguments.back()))));
+void enter_root_operand(CLI::App& app, std::vector<std::string>& arguments, Session& session) {
+  const NamedCommand named = find_command(app, arguments);
+  const auto [name, below] = llvm::StringRef(named.words).split(' ');
+  if (std::ranges::count(kCommandsOfOneRoot, std::string_view(name)) == 0) return;
+  const std::vector<size_t> operands = find_operands(named, arguments);
+  if (operands.size() <= required_operands(*named.command)) return;
+  std::vector<std::string> root{arguments[operands[0]]};
+  if (repository::pattern_directory(root[0]))
+    throw CLI::ValidationError(fmt::format("`{}` works on one root; name its directory, without `/...`", named.words));
+  if (!driver::has_sources(root[0]) || may_name_part_of_state(*named.command, arguments, root[0])) return;
+  arguments.erase(arguments.begin() + static_cast<ptrdiff_t>(operands[0]));
+  enter_only_directory(root, {}, session);
+  CLI::App* command = app.get_subcommand(name.str());
+  keep_typed_paths(below.empty() ? *command : *command->get_subcommand(below.str()), session.display);
 }
 
 }  // namespace pravo::cli

@@ -17,7 +17,8 @@ void add_directory_arguments(CLI::App& command, std::vector<std::string>& argume
 void enter_only_directory(std::vector<std::string>& arguments, const std::vector<std::string*>& paths,
                           Session& session);
 
-// After a failure: suggests -chdir if the last argument is a configuration's directory, and the command takes none.
-void suggest_chdir(const CLI::App& app, const std::vector<std::string>& arguments);
+// For a command that works on one root and has no DIR of its own: if the first operand names a root, removes it and
+// changes to it. Call it before the arguments are parsed. Throws CLI::ValidationError for a pattern.
+void enter_root_operand(CLI::App& app, std::vector<std::string>& arguments, Session& session);
 
 }  // namespace pravo::cli

@@ -12,6 +12,8 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
     if (!options.only.empty()) refuse("-only needs roots, such as `./...`; a change set cannot be narrowed");
     return;
   }
+  if (!options.plan_file.empty())
+    refuse("a saved plan or a change set names its own roots; pass either the file or the directories");
   refuse_options_of_one_root(options);
 }
 
@@ -20,8 +22,8 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
 void refuse_options_of_one_root(const RunOptions& options) {
   const auto refuse = [](const std::string& why) { throw CLI::ValidationError(why); };
   if (!options.generate_moves.empty() || !options.allowed_destroys.empty())
-    refuse("-allow-destroy and -generate-moves-out are for one root; plan it with -chdir=DIR");
-  if (options.timings || !options.timings_out.empty()) refuse("-timings measures one root; plan it with -chdir=DIR");
+    refuse("-allow-destroy and -generate-moves-out are for one root; name only its directory");
+  if (options.timings || !options.timings_out.empty()) refuse("-timings measures one root; name only its directory");
   if (options.json && options.markdown) refuse("-json and -markdown are mutually exclusive; use -json-into");
   if (options.destroy || options.refresh_only || options.incremental.value_or(false) || !options.replace.empty() ||
       !options.targets.empty() || !options.excludes.empty() || !options.target_files.empty() ||

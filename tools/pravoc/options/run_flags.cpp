@@ -95,12 +95,11 @@ class RunFlags {
         flag("--suppress-forget-errors", options_.suppress_forget_errors,
              "In OpenTofu's dialect, let a destroy succeed although it only forgets some objects"));
     if (is(RunCommand::Destroy)) return;
-    const auto set_plan = [&options = options_](const std::string& text) {
-      (repository::pattern_directory(text) ? options.roots.emplace_back() : options.plan_file) = text;
-    };
-    parsed("PLAN", "FILE", set_plan,
-           "Plan or change set saved by `pravoc plan -out`, or DIR/... for every root in and below DIR (default: "
-           "create a new plan)");
+    add_directory_arguments(command_, options_.roots, "root");
+    command_
+        .add_option("PLAN", options_.plan_file,
+                    "Plan or change set saved by `pravoc plan -out` (default: create a new plan)")
+        ->type_name("FILE");
     add_root_selection(command_, options_.since, options_.only);
     add(kMainOptions, Handled,
         flag("--detailed-exitcode", options_.detailed_exitcode,

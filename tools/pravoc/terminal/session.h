@@ -38,6 +38,7 @@ struct Display {
   bool show_sensitive = false;
   std::string chdir;    // the value of -chdir
   std::string entered;  // the DIR of a command that has changed to it, which its advice must name
+  std::string left;     // the absolute path of the directory from which it has changed
 };
 
 // The start of a command that runs in the same directory as this one, and with the same `path.cwd`. For example,
