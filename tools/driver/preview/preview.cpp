@@ -71,7 +71,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         root_(preview.listing.roots[index]),
         id_(preview.id),
         out_(preview.roots[index]),
-        objects_(objects) {}
+        objects_(objects),
+        has_left_state_(std::ranges::count(preview.listing.abandoned, root_.label()) > 0) {}
 
   void run(const RunRequest& request, BaseRevision& base) {
     std::optional<RootQueue::Result> result = plan(request, base);
@@ -166,11 +167,14 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   }
 
   bool accepts_new_state(Run& run, const runtime::Plan& plan) {
-    if (root_.renamed_from.empty()) return true;
+    if (root_.renamed_from.empty() && !has_left_state_) return true;
     out_.keeps_state = !plan.prior.lineage.empty();
     if (out_.keeps_state || runtime::count_changes(plan).add == 0) return true;
     Diagnostics found;
-    found.emit({}, diag::RootRenamed, printable(root_.renamed_from));
+    if (has_left_state_)
+      found.emit({}, diag::StateRenamed);
+    else
+      found.emit({}, diag::RootRenamed, printable(root_.renamed_from));
     if (plan.review.is_strict) found.set_severity(Severity::Error);
     run.diags.append(std::move(found));
     return !plan.review.is_strict;
@@ -244,6 +248,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   const std::string& id_;
   RootPreview& out_;
   runtime::RootObjects& objects_;
+  const bool has_left_state_;  // its environment had another one at the commit of -since
   std::set<const runtime::PlannedRoot*> earlier_;
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;

@@ -215,6 +215,20 @@ class ChangeSets(Roots):
         self.says("apply changes", "`app` has no plan", code=1)
         self.says("plan -out=net/main.tf ./...", "exists and is no plan", code=1)
 
+    def test_a_renamed_workspace(self):
+        settings = block('roots "app"', 'environments = ["prod"]', "workspace = environment")
+        self.write({"app/main.tf": data("a"), "pravoc.hcl": settings})
+        self.apply("./...")
+        self.commit()
+        self.write("copy", self.out("state", "pull", "-environment=prod", "app"))
+        self.write("pravoc.hcl", settings.replace('"prod"', '"prod", "dev"'))
+        self.says("plan -strict -since=HEAD ./...", "1 to add")
+        self.write("pravoc.hcl", settings.replace("= environment", '= "shop-${environment}"'))
+        self.says("plan -since=HEAD ./...", "[state-renamed]")
+        self.says("plan -strict -since=HEAD ./...", "[state-renamed]", code=1)
+        self.says("state push -environment=prod app copy")
+        self.assertNotIn("state-renamed", self.says("plan -strict -since=HEAD ./..."))
+
     def test_a_renamed_root(self):
         self.write("docs/main.tf", data("a"))
         self.apply("./...")
