@@ -69,6 +69,25 @@ Value with_approved_parts(const Value& present, const Value& approved) {
   return joined.ok() ? *joined : present;
 }
 
+std::string subject_of(const DataRead& read, std::string_view part) {
+  return fmt::format("{}.{}", read.address.resource.static_text(), part.substr(0, part.find('[')));
+}
+
+// An approved version must not stand beside a later secret.
+void add_replays_beside_secret(const DataRead& read, const Value& present, const runtime::TextSet& secrets,
+                               ChangedReads& out) {
+  std::vector<std::pair<Str, Value>> used;
+  for (const auto& [part, value] : read.unseen)
+    if (has_secret_part(value, secrets)) used.emplace_back(Str(part), value);
+  if (used.empty()) return;
+  const Value used_secrets = Value::object(std::move(used));
+  const auto replayed = parts_of_result(read.result);
+  for (const auto& [part, value] : parts_of_result(present))
+    if (const auto found = replayed.find(part);
+        found == replayed.end() || !found->second.without_deep_marks().equals_raw(value.without_deep_marks()))
+      out[full_name(read, part)] = {subject_of(read, part), value, used_secrets};
+}
+
 }  // namespace
 
 std::string key_of_state(const runtime::State& state) {
@@ -143,9 +162,7 @@ ApprovedReads ReadApproval::approve(Review& review) const {
   std::set<std::string> unfixed;
   for (const DataRead& read : reads_) {
     add_checksums(read, out, unfixed);
-    // An approved version must not stand beside a later secret.
-    const auto is_secret = [&](const auto& part) { return has_secret_part(part.second, secrets_); };
-    if (!read.is_replayable || std::ranges::any_of(read.unseen, is_secret)) continue;
+    if (!read.is_replayable || (is_issued_anew(read.result) && !read.unseen.empty())) continue;
     std::vector<std::pair<Str, Value>> used;
     for (const std::string& name : read.used) used.emplace_back(Str(name), member_of(read.result, name));
     if (Value shown = shown_parts(Value::object(std::move(used)), text); !shown.is_null())
@@ -162,7 +179,8 @@ Value replay_read(const ApprovedReads& approved, const std::string& salt, const 
   return found == approved.replayed.end() ? present : with_approved_parts(present, found->second);
 }
 
-ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan, const ApprovedReads& approved,
+ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
+                                const std::map<std::string, Value>& overruled, const ApprovedReads& approved,
                                 const std::string& salt, const std::string& state_key) {
   const auto differs = [&](const std::map<std::string, std::string>& checksums, const std::string& name,
                            const Value& value, const std::string& key) {
@@ -173,13 +191,17 @@ ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan, const
   for (const auto& [name, digest] : file_reads_of(run, plan))
     if (differs(approved.plain, name, Value::string(digest), "")) out[name] = {name, {}};
   const bool has_key = !state_key.empty() && !approved.hidden.empty();
-  for (const DataRead& read : data_reads_of(run, plan))
+  const runtime::TextSet secrets = overruled.empty() ? runtime::TextSet() : secrets_of_plan(run, plan);
+  for (const DataRead& read : data_reads_of(run, plan)) {
+    if (const auto found = overruled.find(read.address.to_string()); found != overruled.end())
+      add_replays_beside_secret(read, found->second, secrets, out);
     for (const auto& [part, value] : parts_of_result(read.result))
       if (const std::string name = full_name(read, part);
           differs(approved.plain, name, value, "") ||
           (has_key ? differs(approved.hidden, name, value.without_deep_marks(), state_key)
                    : differs(approved.signs, name, value, "")))
-        out[name] = {fmt::format("{}.{}", read.address.resource.static_text(), part.substr(0, part.find('['))), value};
+        out[name] = {subject_of(read, part), value};
+  }
   return out;
 }
 

@@ -54,11 +54,19 @@ Value replay_read(const ApprovedReads& approved, const std::string& salt, const 
 struct ChangedRead {
   std::string subject;  // without the key of an instance or a map, which may be a secret
   Value present;        // null for a file
+  Value secrets{};      // if the part was replayed: the used secrets of its read, which were not
+
+  // Such a part has not changed since the plan. An approved user name must still not meet a new password.
+  bool differs_at_each_read(const ChangedRead& earlier) const {
+    return !present.equals_raw(earlier.present) && secrets.equals_raw(earlier.secrets);
+  }
 };
 using ChangedReads = std::map<std::string, ChangedRead>;
 
-// Of what was not replayed. `state_key` is empty if the state is no longer that of the plan.
-ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan, const ApprovedReads& approved,
+// Of what was not replayed, or was replayed beside a secret. `overruled` has the present result of each read that a
+// replay has changed, by its address. `state_key` is empty if the state is no longer that of the plan.
+ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
+                                const std::map<std::string, Value>& overruled, const ApprovedReads& approved,
                                 const std::string& salt, const std::string& state_key);
 
 }  // namespace pravo::driver

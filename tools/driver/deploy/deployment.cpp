@@ -86,6 +86,8 @@ class RootDeployer : public RunListener {
       run.diags.emit({}, diag::ChangeSetOutdated,
                      fmt::format("`{}` has other contents than in the plan", printable(subject)));
     if (run.diags.has_errors()) return DeployStatus::Refused;
+    for (const std::string& block : replayed_blocks_)
+      run.host().notice(fmt::format("`{}` now has another result; the approved one is used", printable(block)));
     refuse_second_creates(run.unconfirmed(), *plan_, run.diags);
     if (!run.satisfies_policies(*plan_) || !run.report()) return DeployStatus::Failed;
     run.observe(progress);
@@ -101,7 +103,7 @@ class RootDeployer : public RunListener {
   // A result that differs at each read, such as a new token, has not changed since the plan. A second plan tells.
   bool plan_and_compare_reads(Run& run, const runtime::State& state, const std::string& key, RunListener& progress) {
     const auto compare = [&] {
-      return find_changed_reads(run, *plan_, approved_.basis.reads, request_.deployment, key);
+      return find_changed_reads(run, *plan_, overruled_, approved_.basis.reads, request_.deployment, key);
     };
     const Diagnostics before = run.diags;
     if (!plan_again(run, state.clone(), progress)) return false;
@@ -111,9 +113,9 @@ class RootDeployer : public RunListener {
     if (!plan_again(run, state.clone(), progress)) return false;
     for (const auto& [name, read] : compare()) {
       const auto earlier = first.find(name);
-      if (earlier == first.end() || earlier->second.present.equals_raw(read.present))
+      if (earlier == first.end() || !read.differs_at_each_read(earlier->second))
         changed_reads_.insert(read.subject);
-      else
+      else if (read.secrets.is_null())
         run.host().notice(fmt::format("`{}` differs at each read; the present value is used", printable(read.subject)));
     }
     return true;
@@ -124,16 +126,16 @@ class RootDeployer : public RunListener {
     if (!options) return false;
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->timestamp = approved_.basis.timestamp;
-    std::set<std::string> changed;
+    overruled_.clear();
     options->replay = [&](const InstanceAddress& address, const Value& present) {
       Value approved = replay_read(approved_.basis.reads, request_.deployment, address, present);
-      if (!approved.equals_raw(present)) changed.insert(address.resource.static_text());
+      if (approved.equals_raw(present)) return approved;
+      overruled_[address.to_string()] = present;
+      replayed_blocks_.insert(address.resource.static_text());
       return approved;
     };
     progress.planning(state);
     runtime::PlanResult result = run.plan(*options, std::move(state));
-    for (const std::string& block : changed)
-      run.host().notice(fmt::format("`{}` now has another result; the approved one is used", printable(block)));
     plan_ = std::move(result.plan);
     return result.ok;
   }
@@ -193,6 +195,8 @@ class RootDeployer : public RunListener {
   RootRuns& runs_;
   RootDeployment& out_;
   std::unique_ptr<runtime::Plan> plan_;
+  std::map<std::string, Value> overruled_;  // as for find_changed_reads()
+  std::set<std::string> replayed_blocks_;
   std::set<std::string> changed_reads_;
 };
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
 """A saved plan needs the archive that it has built only if the archive's path flows into one of its changes."""
+import re
 import unittest
 
 from project_case import block
@@ -100,6 +101,28 @@ class BuiltFiles(Roots):
             self.pravoc("plan", "-out=saved")
             self.remove("build/app.zip") if is_missing else self.write("build/app.zip", "an older one")
             self.assertEqual("may use it" in self.says("apply saved", "1 changed"), not is_missing)
+
+
+class Packages(Roots):
+    """As in the Lambda module, one program gives a time stamp that the review shows and a plan that it hides."""
+    providers = ("external",)
+
+    def test_a_shown_part_beside_a_secret(self):
+        fresh = "$(date +%s%N)"
+        for stamp, secret, status in ((fresh, "Kw82nVx5", "applied"), ("$(cat ../version)", "Kw82nVx5", "refused"),
+                                      (fresh, "Kw82" + fresh, "refused")):
+            self.fresh_directory()
+            self.write({"version": "v1.4.0", "app/prepare": f'printf \'{{"stamp":"%s","plan":"%s"}}\' {stamp} {secret}',
+                        "app/main.tf": block('data "external" "p"', 'program = ["sh", "prepare"]') + data(
+                            "a", "input = data.external.p.result.stamp",
+                            "triggers_replace = sensitive(data.external.p.result.plan)")})
+            self.pravoc("init", "./...")
+            self.approve()
+            self.write("version", "v1.5.0")
+            self.assertEqual(self.deploy(code=None), {"app": status}, self.errors)
+            if status == "applied":
+                applied = self.json("state", "show", "-json", "app", "terraform_data.a")
+                self.assertIn(re.search(r"\d{19}", str(applied))[0], self.out("show", "changes"))
 
 
 if __name__ == "__main__":
