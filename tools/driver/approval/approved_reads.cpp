@@ -7,6 +7,7 @@
 
 #include "ir/base/trim.h"
 #include "ir/value/convert.h"
+#include "ir/value/json_codec.h"
 #include "runtime/plan/value_text.h"
 #include "runtime/show/diff.h"
 #include "runtime/support/digest.h"
@@ -69,6 +70,15 @@ Value with_approved_parts(const Value& present, const Value& approved) {
   return joined.ok() ? *joined : present;
 }
 
+// Null if the state has no result of this type.
+Value recorded_result(const RecordedReads& recorded, const InstanceAddress& address, const Value& present) {
+  const auto found = recorded.find(address.to_string());
+  if (found == recorded.end()) return {};
+  if (found->second.value) return found->second.value->without_deep_marks();
+  const Result<Value> decoded = decode_known_attributes(found->second.attributes_json, present.type());
+  return decoded.ok() ? *decoded : Value();
+}
+
 std::string subject_of(const DataRead& read, std::string_view part) {
   return fmt::format("{}.{}", read.address.resource.static_text(), part.substr(0, part.find('[')));
 }
@@ -89,6 +99,15 @@ void add_replays_beside_secret(const DataRead& read, const Value& present, const
 }
 
 }  // namespace
+
+RecordedReads recorded_reads_of(const runtime::State& state) {
+  RecordedReads out;
+  for (const runtime::StateResource* resource : state.address_order())
+    for (const runtime::StateInstance& instance : resource->instances)
+      if (resource->address.mode == ResourceMode::Data && instance.current)
+        out.emplace(InstanceAddress{resource->address, instance.key}.to_string(), *instance.current);
+  return out;
+}
 
 std::string key_of_state(const runtime::State& state) {
   // The lineage alone would not do, since journals and earlier change sets have it.
@@ -154,7 +173,17 @@ void ReadApproval::add_checksums(const DataRead& read, ApprovedReads& out, std::
       out.signs[key_of(name)] = input_checksum(read.result.element(i), salt_);
 }
 
-ApprovedReads ReadApproval::approve(Review& review) const {
+// No review shows the value of an object that stays as it is, such as the caller's identity in a key policy.
+void ReadApproval::add_recorded(const DataRead& read, const Value& recorded, ApprovedReads& out) const {
+  const auto is_outdated = [&](const std::string& text) { return !text.empty() && outdated_.contains(text); };
+  for (const std::string& name : read.declared)
+    if (const Value value = member_of(read.result, name); !recorded.is_null() && !has_secret_part(value, secrets_) &&
+                                                          value.equals_raw(member_of(recorded, name)) &&
+                                                          std::ranges::none_of(scalar_texts_of(value), is_outdated))
+      out.recorded.push_back(runtime::sha256_hex(salt_ + full_name(read, name)));
+}
+
+ApprovedReads ReadApproval::approve(Review& review, const RecordedReads& recorded) const {
   ApprovedReads out;
   for (const auto& [name, digest] : files_)
     out.plain[runtime::sha256_hex(salt_ + name)] = input_checksum(Value::string(digest), salt_);
@@ -163,20 +192,33 @@ ApprovedReads ReadApproval::approve(Review& review) const {
   for (const DataRead& read : reads_) {
     add_checksums(read, out, unfixed);
     if (!read.is_replayable || (is_issued_anew(read.result) && !read.unseen.empty())) continue;
+    add_recorded(read, recorded_result(recorded, read.address, read.result), out);
     std::vector<std::pair<Str, Value>> used;
     for (const std::string& name : read.used) used.emplace_back(Str(name), member_of(read.result, name));
     if (Value shown = shown_parts(Value::object(std::move(used)), text); !shown.is_null())
       out.replayed[runtime::sha256_hex(salt_ + read.address.to_string())] = std::move(shown);
   }
+  std::ranges::sort(out.recorded);
   for (const std::string& block : unfixed)
     review.warnings.push_back({"The apply reads this secret again, and may not notice a new value:", block});
   return out;
 }
 
-Value replay_read(const ApprovedReads& approved, const std::string& salt, const InstanceAddress& address,
-                  const Value& present) {
+Value replay_read(const ApprovedReads& approved, const RecordedReads& recorded, const std::string& salt,
+                  const InstanceAddress& address, const Value& present) {
+  Value out = present;
+  if (const Value earlier = recorded_result(recorded, address, present); !earlier.is_null() && !any(present.marks())) {
+    std::vector<std::pair<Str, Value>> members;
+    for (size_t i = 0; i < present.length(); ++i) {
+      const std::string_view name = present.key(i).view();
+      const std::string key = runtime::sha256_hex(fmt::format("{}{}.{}", salt, address.to_string(), name));
+      const bool is_kept = !any(present.element(i).deep_marks()) && std::ranges::binary_search(approved.recorded, key);
+      members.emplace_back(present.key(i), is_kept ? member_of(earlier, name) : present.element(i));
+    }
+    out = Value::object(std::move(members));
+  }
   const auto found = approved.replayed.find(runtime::sha256_hex(salt + address.to_string()));
-  return found == approved.replayed.end() ? present : with_approved_parts(present, found->second);
+  return found == approved.replayed.end() ? out : with_approved_parts(out, found->second);
 }
 
 ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,

@@ -19,7 +19,12 @@ struct ApprovedReads {
   std::map<std::string, std::string> plain;   // the checksums of files, and of other parts that are no secret
   std::map<std::string, std::string> hidden;  // those of secrets, which need the key of the state
   std::map<std::string, std::string> signs;   // without that key, those of the public attributes beside a secret
+  std::vector<std::string> recorded;          // the attributes that were as in the state, in order
 };
+
+// What a state has of its data sources, by address.
+using RecordedReads = std::map<std::string, runtime::InstanceObject>;
+RecordedReads recorded_reads_of(const runtime::State& state);
 
 // Only a reader of the state can compute it. Empty if the state has no object.
 std::string key_of_state(const runtime::State& state);
@@ -32,10 +37,11 @@ class ReadApproval {
                std::string salt, std::string state_key);
 
   // Adds a warning to the review for each secret that it cannot fix.
-  ApprovedReads approve(Review& review) const;
+  ApprovedReads approve(Review& review, const RecordedReads& recorded) const;
 
  private:
   void add_checksums(const DataRead& read, ApprovedReads& out, std::set<std::string>& unfixed) const;
+  void add_recorded(const DataRead& read, const Value& recorded, ApprovedReads& out) const;
   // Null if the review shows no part of the value.
   Value shown_parts(const Value& value, const std::string& review) const;
 
@@ -48,8 +54,8 @@ class ReadApproval {
 };
 
 // For PlanOptions::replay: the present result with the approved parts in it.
-Value replay_read(const ApprovedReads& approved, const std::string& salt, const InstanceAddress& address,
-                  const Value& present);
+Value replay_read(const ApprovedReads& approved, const RecordedReads& recorded, const std::string& salt,
+                  const InstanceAddress& address, const Value& present);
 
 struct ChangedRead {
   std::string subject;  // without the key of an instance or a map, which may be a secret

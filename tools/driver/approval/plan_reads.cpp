@@ -50,11 +50,7 @@ void for_each_result(const runtime::Order& order, const runtime::Plan& plan,
         visit({0, output.inst}, !change.sensitive && is_shown_in_full(change.after, as_published(plan, change).after));
 }
 
-DataParts data_behind_results(const runtime::Order& order, const runtime::Plan& plan, bool only_unseen) {
-  passes::Slice slice(order.modules, passes::Slice::Reach::Decisions);
-  for_each_result(order, plan, [&](passes::ValuePart part, bool is_shown) {
-    if (!only_unseen || !is_shown) slice.add(std::move(part));
-  });
+DataParts data_behind(const runtime::Order& order, passes::Slice& slice) {
   DataParts out;
   slice.run([&](const passes::ValuePart& part) {
     const ModuleBody& body = order.modules.body(part.module);
@@ -67,6 +63,27 @@ DataParts data_behind_results(const runtime::Order& order, const runtime::Plan& 
     return false;
   });
   return out;
+}
+
+DataParts data_behind_results(const runtime::Order& order, const runtime::Plan& plan, bool only_unseen) {
+  passes::Slice slice(order.modules, passes::Slice::Reach::Decisions);
+  for_each_result(order, plan, [&](passes::ValuePart part, bool is_shown) {
+    if (!only_unseen || !is_shown) slice.add(std::move(part));
+  });
+  return data_behind(order, slice);
+}
+
+DataParts data_behind_declarations(const runtime::Order& order, const runtime::Plan& plan) {
+  passes::Slice slice(order.modules, passes::Slice::Reach::Decisions);
+  for (const runtime::InstanceChange& change : plan.changes) {
+    const auto node = runtime::declared_block(order.graph, change.address.resource);
+    if (node == passes::kNoNode || change.address.resource.mode == ResourceMode::Data) continue;
+    const uint32_t module = order.graph[node].module;
+    slice.add({module, order.modules.body(module).operand(order.graph.info(node).inst, 0)});
+    slice.add({module, order.graph.info(node).expand});
+  }
+  for (const OutputInfo& output : order.modules.body(0).outputs) slice.add({0, output.inst});
+  return data_behind(order, slice);
 }
 
 std::string name_of_part(std::string_view attribute, std::string_view key) {
@@ -90,6 +107,7 @@ std::vector<DataRead> data_reads_of(const Run& run, const runtime::Plan& plan) {
   const runtime::Order& order = *run.context().order;
   DataParts used = data_behind_results(order, plan, false);
   DataParts unseen = data_behind_results(order, plan, true);
+  DataParts declared = data_behind_declarations(order, plan);
   const std::map<std::string, std::string> built = runtime::used_built_files(run.context(), plan);
   std::vector<DataRead> out;
   runtime::for_each_read(plan, [&](const runtime::InstanceChange& change) {
@@ -106,6 +124,8 @@ std::vector<DataRead> data_reads_of(const Run& run, const runtime::Plan& plan) {
     for (const Str& name : change.after.keys().all()) {
       for (const auto& [attribute, key] : used[block])
         if (attribute.empty() || attribute == name.view()) read.used.emplace(name.view());
+      for (const auto& [attribute, key] : declared[block])
+        if (attribute.empty() || attribute == name.view()) read.declared.emplace(name.view());
       for (const auto& [attribute, key] : unseen[block])
         if (attribute.empty() || attribute == name.view()) add_unseen(read, name.view(), key, is_state);
     }

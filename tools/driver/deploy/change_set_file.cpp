@@ -96,6 +96,7 @@ void members_of(PlanBasis& one, auto member) {
   member("replayed", one.reads.replayed);
   member("hidden_reads", one.reads.hidden);
   member("signs", one.reads.signs);
+  member("recorded_reads", one.reads.recorded);
   member("timestamp", one.timestamp);
   member("strict", one.is_strict);
 }

@@ -127,8 +127,9 @@ class RootDeployer : public RunListener {
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->timestamp = approved_.basis.timestamp;
     overruled_.clear();
+    const RecordedReads recorded = recorded_reads_of(state);
     options->replay = [&](const InstanceAddress& address, const Value& present) {
-      Value approved = replay_read(approved_.basis.reads, request_.deployment, address, present);
+      Value approved = replay_read(approved_.basis.reads, recorded, request_.deployment, address, present);
       if (approved.equals_raw(present)) return approved;
       overruled_[address.to_string()] = present;
       replayed_blocks_.insert(address.resource.static_text());

@@ -72,6 +72,19 @@ class Reads(Roots):
         self.start(source("/proc/sys/kernel/random/uuid") + data("a", "for_each = toset([local.v])"))
         self.deploy()
 
+    def test_an_unchanged_object_keeps_what_the_plan_has_read(self):
+        """As if the jobs that plan and apply had different identities."""
+        for sink in "argument", "output", "unknown document":
+            self.start(source("../store") + SINKS[sink][0])
+            self.deploy()
+            for release in range(2):
+                self.write({"store": APPROVED, "app/next.tf": data("next", f"input = {release}")})
+                self.assertNotIn("release-", self.approve().stdout + self.read("changes"))
+                self.write("store", LATER)
+                self.assertEqual(self.deploy(), {"app": "applied"})
+                self.assertEqual(self.applied("app"), {APPROVED})
+            self.says("plan -detailed-exitcode app", code=2)
+
     def test_a_secret_without_a_state(self):
         text = source("../store", "local_sensitive_file") + SINKS["argument"][0]
         for has_state in False, True:
