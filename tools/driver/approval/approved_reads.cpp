@@ -154,15 +154,17 @@ Value ReadApproval::shown_parts(const Value& value, const std::string& review) c
 }
 
 void ReadApproval::add_checksums(const DataRead& read, ApprovedReads& out, std::set<std::string>& unfixed) const {
-  const auto key_of = [&](std::string_view part) { return runtime::sha256_hex(salt_ + full_name(read, part)); };
   const bool is_issued = is_issued_anew(read.result);
   bool has_secret = false;
   for (const auto& [part, value] : read.unseen) {
     const bool is_secret = has_secret_part(value, secrets_);
     has_secret |= is_secret;
-    if (!is_secret && !is_issued) out.plain[key_of(part)] = input_checksum(value, salt_);
-    if (is_secret && !is_issued && !state_key_.empty())
-      out.hidden[key_of(part)] = input_checksum(value.without_deep_marks(), salt_ + state_key_);
+    if (is_issued || (is_secret && state_key_.empty())) continue;
+    const std::string salt = is_secret ? salt_ + state_key_ : salt_;
+    // Each member of a map too, since one that differs at each read would hide a change of the others.
+    for (const auto& [name, one] : parts_of_result(Value::object({{Str(part), value}})))
+      (is_secret ? out.hidden : out.plain)[runtime::sha256_hex(salt + full_name(read, name))] =
+          input_checksum(is_secret ? one.without_deep_marks() : one, salt);
   }
   if (is_issued ? !read.unseen.empty() : has_secret && state_key_.empty())
     unfixed.insert(runtime::visible_line(read.address.resource.static_text()));
@@ -170,7 +172,7 @@ void ReadApproval::add_checksums(const DataRead& read, ApprovedReads& out, std::
     if (const std::string_view name = read.result.key(i).view();
         !describes_request(name) && !read.arguments.contains(std::string(name)) &&
         !has_secret_part(member_of(read.result, name), secrets_))
-      out.signs[key_of(name)] = input_checksum(read.result.element(i), salt_);
+      out.signs[runtime::sha256_hex(salt_ + full_name(read, name))] = input_checksum(read.result.element(i), salt_);
 }
 
 // No review shows the value of an object that stays as it is, such as the caller's identity in a key policy.
@@ -226,7 +228,7 @@ ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
                                 const std::string& salt, const std::string& state_key) {
   const auto differs = [&](const std::map<std::string, std::string>& checksums, const std::string& name,
                            const Value& value, const std::string& key) {
-    const auto planned = checksums.find(runtime::sha256_hex(salt + name));
+    const auto planned = checksums.find(runtime::sha256_hex(salt + key + name));
     return planned != checksums.end() && planned->second != input_checksum(value, salt + key);
   };
   ChangedReads out;
