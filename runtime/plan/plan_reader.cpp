@@ -532,7 +532,7 @@ class PlanParser {
 
 PlanOrigin origin_of_plan(const std::string& path) {
   // A pipe can be read only once.
-  if (is_special_file(path)) return {};
+  if (path.empty() || is_special_file(path)) return {};
   std::ifstream file(path);
   std::string line(kMagic.size(), ' ');
   if (!file.read(line.data(), static_cast<std::streamsize>(line.size())) || !looks_like_plan(line) ||

@@ -124,6 +124,19 @@ class Directories(ProjectCase):
         self.assertEqual([path.parent.name for path in self.path.glob("**/*.tfstate")], ["app"])
         self.says("apply app/... saved", "either the file or the directories", code=1)
 
+    def test_a_plan_is_refused_in_a_root_with_the_same_sources(self):
+        self.write({f"{name}/app/main.tf": ROOT for name in ("dev", "prod")})
+        self.says("plan -out=saved app")
+        self.says("apply net saved", "made for the root `app`", code=1)
+        self.pravoc("init", "-q", program="git")
+        for cwd, arguments in ("dev", "-out=../saved app"), ("dev/app", "-out=../../saved"):
+            self.says(f"plan {arguments}", cwd=cwd)
+            self.says("apply prod/app saved", "made for the root `./dev/app`", code=1)
+        self.says("plan -out=../saved app", cwd="dev")
+        self.says("apply ../saved", "not for `./prod/app`", cwd="prod", code=1)
+        self.says("audit prod/app", "There is no state")
+        self.says("apply dev/app saved", "1 added")
+
     def test_a_plan_does_not_lead_from_a_second_clone_into_the_first(self):
         self.says(f"plan -out=saved {self.path}/app")
         clone = shutil.copytree(self.path, self.home / "clone")

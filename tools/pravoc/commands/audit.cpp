@@ -228,7 +228,10 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
     return {};
   }
   const Origins origins = find_origins(analysis.proof);
-  if (!options.json) show_text(secrets, origins, name, specification, session);
+  if (!options.json && !has_state && !session.display.entered.empty())
+    session.out().write(fmt::format("There is no state at {}.\n", printable(name)));
+  else if (!options.json)
+    show_text(secrets, origins, name, specification, session);
   if (options.strict && !secrets.empty()) session.exit_code = kError;
   return secrets_json(secrets, origins);
 }

@@ -32,12 +32,14 @@ namespace pravo::cli {
 
 namespace {
 
-// After `plan -out=saved DIR`, `apply saved` selects the same root, unless it runs there already.
-void select_planned_root(RunOptions& options) {
-  if (options.plan_file.empty() || !options.roots.empty()) return;
-  const runtime::PlanOrigin origin = runtime::origin_of_plan(options.plan_file);
-  if (!origin.entered.empty() && origin.root != driver::name_of_root({}) && driver::has_sources(origin.entered))
-    options.roots = {origin.entered};
+// Two roots with the same sources and no state would otherwise accept each other's plans. Outside a repository, the
+// name of a root depends on how it was selected.
+void refuse_plan_of_other_root(const runtime::PlanOrigin& origin) {
+  const std::string here = driver::name_of_root({});
+  const bool is_comparable = !origin.entered.empty() || (origin.root.starts_with("./") && here.starts_with("./"));
+  if (is_comparable && !origin.root.empty() && origin.root != here)
+    throw CLI::ValidationError(
+        fmt::format("the plan was made for the root `{}`, not for `{}`", printable(origin.root), printable(here)));
 }
 
 // Otherwise `apply -auto-approve $DIR/$PLAN` with an unset PLAN would apply what nobody has reviewed.
@@ -51,11 +53,16 @@ void refuse_missing_plan_name(const RunOptions& options) {
 // `plan DIR` is an ordinary plan, unless it has an option that only a preview has.
 void enter_only_root(RunOptions& options, Session& session) {
   if (!options.since.empty() || !options.only.empty() || options.markdown) return;
-  select_planned_root(options);
+  const runtime::PlanOrigin origin = runtime::origin_of_plan(options.plan_file);
+  // After `plan -out=saved DIR`, `apply saved` selects the same root, unless it runs there already.
+  if (options.roots.empty() && !origin.entered.empty() && origin.root != driver::name_of_root({}) &&
+      driver::has_sources(origin.entered))
+    options.roots = {origin.entered};
   std::vector<std::string*> paths{&options.out, &options.timings_out, &options.plan_file};
   for (std::string& policy : options.policies) paths.push_back(&policy);
   enter_only_directory(options.roots, paths, session);
   if (session.display.entered.empty()) return;
+  refuse_plan_of_other_root(origin);
   std::error_code ignored;
   const std::filesystem::path start = session.display.left;
   // Relative, so that a plan never leads from a second clone into the first.
