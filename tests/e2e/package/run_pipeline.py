@@ -59,7 +59,7 @@ class Pipeline(Case):
             "AWS_EC2_METADATA_DISABLED": "true", "TF_CLI_ARGS_init": f"-plugin-dir={mirror}", "HTTPS_PROXY": url,
             "ACT_DISABLE_VERSION_CHECK": "1", "XDG_CACHE_HOME": str(self.home / "cache")}
         # run_setup.py tests the set-up action, and `gh` and artifacts need GitHub.
-        self.tools = self.new_project({"gh": GH})
+        self.tools = self.new_project({"gh": GH, "linger": "trap '[ $? = 0 ] || sleep 1' EXIT\n"})
         (self.tools.path / "gh").chmod(0o755)
         (self.tools.path / "pravoc").symlink_to(PRAVOC)
         self.reviewers_approve("prod")
@@ -108,6 +108,8 @@ class Pipeline(Case):
             *["--workflows=.github/workflows/deploy.yml"] * (event == "workflow_dispatch"),
             # `act` would take a tag of the commit for the branch.
             f"--env=GITHUB_REF={self.shell('git symbolic-ref HEAD').strip()}",
+            # `act` does not wait for the last output of a step that fails.
+            f"--env=BASH_ENV={self.tools.path}/linger",
             program=peers.program("act"), code=code)
         return done.stdout
 
