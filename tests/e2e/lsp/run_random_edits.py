@@ -56,7 +56,8 @@ def check_findings(directory):
         message, _, help_ = result["message"]["text"].partition("\nhelp: ")
         message, *notes = message.split("\nnote: ")
         steps = result["codeFlows"][0]["threadFlows"][0]["locations"] if "codeFlows" in result else []
-        related = [(own, note) for note in notes]
+        # The server analyses each root alone, so it has no need to name it.
+        related = [(own, note) for note in notes if not note.startswith("found in the root")]
         related += [(place(one), one["message"]["text"]) for one in result.get("relatedLocations", [])]
         related += [(place(step["location"]) if "physicalLocation" in step["location"] else own,
                      f"{number}. {step['location']['message']['text']}") for number, step in enumerate(steps, 1)]
