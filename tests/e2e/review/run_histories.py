@@ -141,7 +141,7 @@ class History:
             self.publish(f"plan {form} ./...", place, 1)
         for form in ("text", "json", "sarif", "github", "junit"):
             self.publish(f"check -all -format {form} ./...", code=None)
-        with Client(self.project.path) as editor:
+        with Client(self.project.path, allNotes=True) as editor:
             editor.open(f"{root.name}/main.tf")
             self.search("lsp", str(editor.settle()), [r"main\.tf"])
 
