@@ -153,8 +153,8 @@ class Directories(ProjectCase):
     def test_commands_of_one_root_take_its_directory_first(self):
         self.write("net/more.tf", block('output "app"', 'value = "of net"'))
         self.apply("./...")
-        for command in ("output {}", "output {} app", "output -raw {} app", "state list {}", "state pull {}", "audit {}",
-                        "show {}", "graph {}", "workspace show {}", "state show {} terraform_data.a"):
+        for command in ("output {}", "output {} app", "output -raw {} app", "state list {}", "state pull {}",
+                        "audit {}", "show {}", "graph {}", "workspace show {}", "state show {} terraform_data.a"):
             self.assertEqual(self.says(command.format("net")), self.says(command.format(""), cwd="net"), command)
         self.says("destroy -auto-approve ./...", "works on one root", code=1)
         self.says("destroy -auto-approve net app", "unexpected argument", code=1)
@@ -176,10 +176,12 @@ class Directories(ProjectCase):
 
     def test_audit_reads_every_root_and_environment(self):
         self.write({"pravoc.hcl": block('roots "app"', 'environments = ["dev", "prod"]', "workspace = environment"),
-                    "app/more.tf": block('resource "terraform_data" "b"', 'count = terraform.workspace == "dev" ? 0 : 1',
+                    "app/more.tf": block('resource "terraform_data" "b"',
+                                         'count = terraform.workspace == "dev" ? 0 : 1',
                                          'triggers_replace = sensitive("Kw82nVx5")')})
         self.apply("./...")
-        said = self.says("audit -strict ./...", "Root app (prod):\nterraform_data.b[0]", "Root net:\nNo secrets", code=1)
+        said = self.says("audit -strict ./...", "Root app (prod):\nterraform_data.b[0]", "Root net:\nNo secrets",
+                         code=1)
         self.assertNotIn("Kw82nVx5", said)
         self.says("audit -strict -environment=dev ./...")
         self.write("net/terraform.tfstate", "{")
