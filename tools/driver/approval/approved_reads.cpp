@@ -29,8 +29,8 @@ runtime::TextSet scalar_texts_of(const Value& value) {
   return out;
 }
 
-std::string full_name(const DataRead& read, std::string_view part) {
-  return fmt::format("{}.{}", read.address.to_string(), part);
+std::string full_name(const InstanceAddress& address, std::string_view part) {
+  return fmt::format("{}.{}", address.to_string(), part);
 }
 
 // A credential that is issued for each read cannot be compared, and the apply is better off with a new one.
@@ -95,7 +95,7 @@ void add_replays_beside_secret(const DataRead& read, const Value& present, const
   for (const auto& [part, value] : parts_of_result(present))
     if (const auto found = replayed.find(part);
         found == replayed.end() || !found->second.without_deep_marks().equals_raw(value.without_deep_marks()))
-      out[full_name(read, part)] = {subject_of(read, part), value, used_secrets};
+      out[full_name(read.address, part)] = {subject_of(read, part), value, used_secrets};
 }
 
 }  // namespace
@@ -163,7 +163,7 @@ void ReadApproval::add_checksums(const DataRead& read, ApprovedReads& out, std::
     const std::string salt = is_secret ? salt_ + state_key_ : salt_;
     // Each member of a map too, since one that differs at each read would hide a change of the others.
     for (const auto& [name, one] : parts_of_result(Value::object({{Str(part), value}})))
-      (is_secret ? out.hidden : out.plain)[runtime::sha256_hex(salt + full_name(read, name))] =
+      (is_secret ? out.hidden : out.plain)[runtime::sha256_hex(salt + full_name(read.address, name))] =
           input_checksum(is_secret ? one.without_deep_marks() : one, salt);
   }
   if (is_issued ? !read.unseen.empty() : has_secret && state_key_.empty())
@@ -172,7 +172,8 @@ void ReadApproval::add_checksums(const DataRead& read, ApprovedReads& out, std::
     if (const std::string_view name = read.result.key(i).view();
         !describes_request(name) && !read.arguments.contains(std::string(name)) &&
         !has_secret_part(member_of(read.result, name), secrets_))
-      out.signs[runtime::sha256_hex(salt_ + full_name(read, name))] = input_checksum(read.result.element(i), salt_);
+      out.signs[runtime::sha256_hex(salt_ + full_name(read.address, name))] =
+          input_checksum(read.result.element(i), salt_);
 }
 
 // No review shows the value of an object that stays as it is, such as the caller's identity in a key policy.
@@ -182,7 +183,7 @@ void ReadApproval::add_recorded(const DataRead& read, const Value& recorded, App
     if (const Value value = member_of(read.result, name); !recorded.is_null() && !has_secret_part(value, secrets_) &&
                                                           value.equals_raw(member_of(recorded, name)) &&
                                                           std::ranges::none_of(scalar_texts_of(value), is_outdated))
-      out.recorded.push_back(runtime::sha256_hex(salt_ + full_name(read, name)));
+      out.recorded.push_back(runtime::sha256_hex(salt_ + full_name(read.address, name)));
 }
 
 ApprovedReads ReadApproval::approve(Review& review, const RecordedReads& recorded) const {
@@ -213,7 +214,7 @@ Value replay_read(const ApprovedReads& approved, const RecordedReads& recorded, 
     std::vector<std::pair<Str, Value>> members;
     for (size_t i = 0; i < present.length(); ++i) {
       const std::string_view name = present.key(i).view();
-      const std::string key = runtime::sha256_hex(fmt::format("{}{}.{}", salt, address.to_string(), name));
+      const std::string key = runtime::sha256_hex(salt + full_name(address, name));
       const bool is_kept = !any(present.element(i).deep_marks()) && std::ranges::binary_search(approved.recorded, key);
       members.emplace_back(present.key(i), is_kept ? member_of(earlier, name) : present.element(i));
     }
@@ -240,7 +241,7 @@ ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
     if (const auto found = overruled.find(read.address.to_string()); found != overruled.end())
       add_replays_beside_secret(read, found->second, secrets, out);
     for (const auto& [part, value] : parts_of_result(read.result))
-      if (const std::string name = full_name(read, part);
+      if (const std::string name = full_name(read.address, part);
           differs(approved.plain, name, value, "") ||
           (has_key ? differs(approved.hidden, name, value.without_deep_marks(), state_key)
                    : differs(approved.signs, name, value, "")))
