@@ -67,6 +67,8 @@ void members_of(Review& one, auto member) {
   member("warnings", one.warnings);
   member("changes", one.changes);
   member("preflight", one.preflight.checks);
+  member("preflight_mode", one.preflight.mode);
+  member("preflight_uncovered", one.preflight.uncovered);
   member("stored", one.stored);
 }
 
@@ -131,6 +133,10 @@ void members_of(Preview& one, auto member) {
 auto spelling(runtime::RowKind kind) { return std::pair(row_kind_text(kind), runtime::RowKind::Drift); }
 auto spelling(runtime::Action action) { return std::pair(action_text(action), runtime::Action::ForgetThenCreate); }
 auto spelling(RootPreview::Status status) { return std::pair(status_text(status), RootPreview::Status::Failed); }
+auto spelling(PreflightMode mode) {
+  return std::pair(kPreflightModeNames[static_cast<size_t>(mode)],
+                   static_cast<PreflightMode>(std::size(kPreflightModeNames) - 1));
+}
 auto spelling(runtime::PreflightStatus status) {
   return std::pair(preflight_status_text(status), runtime::PreflightStatus::NotChecked);
 }

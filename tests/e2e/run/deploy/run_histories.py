@@ -145,6 +145,14 @@ class Histories(Roots):
             self.assertEqual(len(after), sum(map(len, wanted.values())))
         return event, "refused" in statuses.values()
 
+    def test_the_page_tells_what_pre_flight_has_covered(self):
+        self.write({f"{root}/main.tf": block('resource "ledger_object" "a"', f'label = "{root}"') for root in ROOTS})
+        self.pravoc("init", "./...")
+        self.approve()
+        page = self.out("show", "-html", "changes")
+        self.assertIn("3 creates have no rule", page)
+        self.assertRegex(page, r'"preflight":{"mode":"(?!off)')
+
     def test_histories(self):
         results = collections.Counter()
         for number in range(sample_size(300, few=len(EVENTS))):
