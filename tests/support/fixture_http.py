@@ -49,7 +49,6 @@ class Server(http.server.ThreadingHTTPServer):
 class Fixture:
     name = "http"
     has_workspaces = False
-    has_journal = False
     lock_outlives_holder = True
     peer_can_use = True
 

@@ -36,7 +36,6 @@ class Moto(servers.Server):
 class Fixture:
     name = "s3"
     has_workspaces = True
-    has_journal = True
     lock_outlives_holder = True
     peer_can_use = True
     locking = {"use_lockfile": True}

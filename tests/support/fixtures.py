@@ -21,7 +21,7 @@ from waiting import PATIENCE, wait_until
 
 PEER = "terraform-1.15"
 PLATFORM = f"{sys.platform}_{'amd64' if os.uname().machine == 'x86_64' else 'arm64'}"
-STATE_START = b'{\n  "version": 4,\n'
+STATE_START = '{\n  "version": 4,\n'
 
 
 def proxy_for(fixture, latency=0.0):
@@ -29,13 +29,14 @@ def proxy_for(fixture, latency=0.0):
 
 
 def mentions(data, text):
-    """PostgreSQL's clients may send bytes in hex."""
-    return text.encode() in data or text.encode().hex().encode() in data
+    """PostgreSQL's clients may send bytes in hex, and a transaction of Consul has its values in base64."""
+    return (text.encode() in data or text.encode().hex().encode() in data or
+            any(text.encode() in base64.b64decode(value) for value in re.findall(rb'"Value": ?"([\w+/=]+)"', data)))
 
 
 def holds_state(data):
-    """Whether a request or a reply carries a state. Consul's are in base64."""
-    return mentions(data, STATE_START.decode()) or base64.b64encode(STATE_START) in data
+    """Whether a request or a reply carries a state."""
+    return mentions(data, STATE_START)
 
 
 def backend_block(fixture, state, port=None):

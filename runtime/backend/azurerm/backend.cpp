@@ -4,7 +4,6 @@
 
 #include "runtime/backend/azurerm/state_blob.h"
 #include "runtime/support/visible.h"
-#include "runtime/support/xml.h"
 
 namespace pravo::remote {
 
@@ -25,42 +24,19 @@ class ContainerBackend final : public Backend {
         snapshots_(settings.flag("snapshot", {"ARM_SNAPSHOT"})) {}
 
   Outcome<std::vector<std::string>> workspaces() override {
-    const std::string name = runtime::visible_line(fmt::format("azurerm://{}/{}", account_->name(), container_));
-    std::vector<std::string> names;
-    azure::BlobRequest request{
-        "GET", '/' + container_, {{"restype", "container"}, {"comp", "list"}, {"prefix", prefix_}}};
-    while (true) {
-      const Outcome<WebResponse> reply = account_->send(request);
-      if (reply.failure) return *reply.failure;
-      if (reply.value.status != 200) return service_failure(reply.value, "list", name);
-      const Outcome<XmlElement> page = parse_xml(reply.value.body);
-      if (page.failure) return *page.failure;
-      const XmlElement* blobs = page.value.child("Blobs");
-      const std::string next = page.value.text_of("NextMarker");
-      if (blobs == nullptr || (!next.empty() && next == request.query["marker"]))
-        return Failure{Failure::Kind::Transient, fmt::format("cannot list `{}`: the reply is malformed", name)};
-      for (const XmlElement& blob : blobs->children)
-        if (std::string workspace = workspace_of(blob); !workspace.empty()) names.push_back(std::move(workspace));
-      if (next.empty()) return names;
-      request.query["marker"] = next;
-    }
+    Outcome<std::vector<std::string>> names = list_blobs(*account_, container_, prefix_);
+    for (std::string& name : names.value) name.erase(0, prefix_.size());
+    std::erase_if(names.value, [](const std::string& name) { return name.empty() || name.find('/') != name.npos; });
+    return names;
   }
 
   std::unique_ptr<Client> open(const std::string& workspace) override {
-    return open_state_blob(*account_, container_ + '/' + blob_of(key_, workspace), snapshots_);
+    // Not below the blob's own name: with a hierarchical namespace, Terraform would list that directory as a workspace.
+    return open_state_blob(
+        *account_, {container_, blob_of(key_, workspace), fmt::format("{}.pravoc/{}/", key_, workspace), snapshots_});
   }
 
  private:
-  // Empty if the blob holds no workspace's state.
-  std::string workspace_of(const XmlElement& blob) const {
-    const std::string name = blob.text_of("Name");
-    const XmlElement* properties = blob.child("Properties");
-    if (!name.starts_with(prefix_) || name.find('/', prefix_.size()) != std::string::npos ||
-        (properties != nullptr && properties->text_of("Content-Length") == "0"))
-      return {};
-    return name.substr(prefix_.size());
-  }
-
   const std::shared_ptr<azure::StorageAccount> account_;
   const std::string container_;
   const std::string key_;

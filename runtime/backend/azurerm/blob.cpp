@@ -5,6 +5,7 @@
 #include "ir/base/encoding.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
+#include "runtime/support/xml.h"
 
 namespace pravo::remote::azurerm {
 
@@ -15,8 +16,7 @@ std::string error_code(const WebResponse& response) { return response.header("x-
 // Any other 404 may be about the container, or come from a proxy.
 bool is_absent(const WebResponse& response) { return response.status == 404 && error_code(response) == "BlobNotFound"; }
 
-}  // namespace
-
+// Names the service's error code.
 Failure service_failure(const WebResponse& response, std::string_view verb, std::string_view name) {
   const std::string code = error_code(response);
   const auto failure = [&](Failure::Kind kind, std::string_view why) {
@@ -34,6 +34,42 @@ Failure service_failure(const WebResponse& response, std::string_view verb, std:
     out.kind = Failure::Kind::Permanent;
   if (is_absent(response)) out.kind = Failure::Kind::Conflict;
   return out;
+}
+
+azure::BlobRequest upload(const std::string& path, std::string_view data, azure::BlobFields metadata) {
+  azure::BlobRequest request{"PUT", path, {}, std::move(metadata), data};
+  request.headers["x-ms-blob-type"] = "BlockBlob";
+  request.headers["content-type"] = "application/json";
+  request.headers["content-md5"] = to_base64(runtime::md5(data));
+  return request;
+}
+
+}  // namespace
+
+Outcome<std::vector<std::string>> list_blobs(azure::StorageAccount& account, const std::string& container,
+                                             const std::string& prefix) {
+  const std::string name = runtime::visible_line(fmt::format("azurerm://{}/{}", account.name(), container));
+  std::vector<std::string> names;
+  azure::BlobRequest request{"GET", '/' + container, {{"restype", "container"}, {"comp", "list"}, {"prefix", prefix}}};
+  while (true) {
+    const Outcome<WebResponse> reply = account.send(request);
+    if (reply.failure) return *reply.failure;
+    if (reply.value.status != 200) return service_failure(reply.value, "list", name);
+    const Outcome<XmlElement> page = parse_xml(reply.value.body);
+    if (page.failure) return *page.failure;
+    const XmlElement* blobs = page.value.child("Blobs");
+    const std::string next = page.value.text_of("NextMarker");
+    if (blobs == nullptr || (!next.empty() && next == request.query["marker"]))
+      return Failure{Failure::Kind::Transient, fmt::format("cannot list `{}`: the reply is malformed", name)};
+    for (const XmlElement& blob : blobs->children) {
+      const XmlElement* properties = blob.child("Properties");
+      if (blob.text_of("Name").starts_with(prefix) &&
+          (properties == nullptr || properties->text_of("Content-Length") != "0"))
+        names.push_back(blob.text_of("Name"));
+    }
+    if (next.empty()) return names;
+    request.query["marker"] = next;
+  }
 }
 
 Blob::Blob(azure::StorageAccount& account, std::string path)
@@ -73,10 +109,7 @@ Outcome<std::string> Blob::change(azure::BlobRequest request, const Conditions& 
 
 Outcome<std::string> Blob::write(std::string_view data, azure::BlobFields metadata,
                                  const Conditions& conditions) const {
-  azure::BlobRequest request{"PUT", path_, {}, std::move(metadata), data};
-  request.headers["x-ms-blob-type"] = "BlockBlob";
-  request.headers["content-type"] = "application/json";
-  request.headers["content-md5"] = to_base64(runtime::md5(data));
+  azure::BlobRequest request = upload(path_, data, std::move(metadata));
   if (conditions.etag.empty()) request.headers["if-none-match"] = "*";
   Outcome<std::string> etag = change(std::move(request), conditions, "write");
   if (etag.failure || !etag.value.empty()) return etag;
@@ -86,6 +119,8 @@ Outcome<std::string> Blob::write(std::string_view data, azure::BlobFields metada
 Outcome<std::string> Blob::set_metadata(azure::BlobFields metadata, const Conditions& conditions) const {
   return change({"PUT", path_, {{"comp", "metadata"}}, std::move(metadata)}, conditions, "change the metadata of");
 }
+
+Status Blob::overwrite(std::string_view data) const { return change(upload(path_, data, {}), {}, "write").failure; }
 
 Status Blob::snapshot(const Conditions& conditions) const {
   return change({"PUT", path_, {{"comp", "snapshot"}}}, conditions, "take a snapshot of").failure;

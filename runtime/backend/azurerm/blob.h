@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "runtime/cloud/azure/storage_account.h"
 
@@ -22,8 +23,9 @@ struct Conditions {
   std::string lease{};
 };
 
-// Names the service's error code.
-Failure service_failure(const WebResponse& response, std::string_view verb, std::string_view name);
+// The names that start with `prefix`. Empty blobs are left out: locks make them, and they stand for directories.
+Outcome<std::vector<std::string>> list_blobs(azure::StorageAccount& account, const std::string& container,
+                                             const std::string& prefix);
 
 class Blob {
  public:
@@ -38,6 +40,8 @@ class Blob {
   Outcome<std::string> write(std::string_view data, azure::BlobFields metadata, const Conditions& conditions) const;
   Outcome<std::string> set_metadata(azure::BlobFields metadata, const Conditions& conditions) const;
 
+  // Whether or not the blob exists.
+  Status overwrite(std::string_view data) const;
   Status snapshot(const Conditions& conditions) const;
   // One that does not exist is no failure. Snapshots are never deleted.
   Status remove(const std::string& lease) const;

@@ -22,12 +22,44 @@ LockInfo described_lock(const BlobStatus& status) {
   return text ? runtime::parse_lock_info(text->view()) : LockInfo();
 }
 
+class SideBlobs final : public SideStore {
+ public:
+  SideBlobs(azure::StorageAccount& account, const BlobOptions& options)
+      : account_(account), container_(options.container), prefix_(options.side_prefix) {}
+
+  Outcome<std::vector<std::string>> list() override {
+    return side_names(list_blobs(account_, container_, prefix_), prefix_);
+  }
+
+  Outcome<std::optional<std::string>> get(const std::string& name) override {
+    Outcome<BlobStatus> found = blob(name).read();
+    if (found.failure) return *found.failure;
+    return found.value.etag.empty() ? std::nullopt : std::optional(std::move(found.value.data));
+  }
+
+  Status put(const std::string& name, std::string_view data) override { return blob(name).overwrite(data); }
+
+  Status remove(std::span<const std::string> names) override {
+    return remove_each(names, [&](const std::string& name) { return blob(name).remove(""); });
+  }
+
+ private:
+  Blob blob(const std::string& name) const { return {account_, fmt::format("/{}/{}{}", container_, prefix_, name)}; }
+
+  azure::StorageAccount& account_;
+  const std::string container_;
+  const std::string prefix_;
+};
+
 // The service never tells a lease's id, so only the metadata lets `force-unlock` release one. The entry is therefore
 // written before the lease is taken and removed after it is released: a run may die between any two requests.
 class StateBlob final : public Client {
  public:
-  StateBlob(azure::StorageAccount& account, const std::string& path, bool snapshots)
-      : blob_(account, '/' + path), path_(path), snapshots_(snapshots) {}
+  StateBlob(azure::StorageAccount& account, const BlobOptions& options)
+      : path_(options.container + '/' + options.blob),
+        blob_(account, '/' + path_),
+        snapshots_(options.snapshots),
+        side_(account, options) {}
 
   std::string name() const override { return blob_.name(); }
 
@@ -98,6 +130,8 @@ class StateBlob final : public Client {
     return Failure{Failure::Kind::Conflict, fmt::format("its lock has the id `{}`", found.value->id)};
   }
 
+  SideStore* side_store() override { return &side_; }
+
  private:
   Outcome<LockAttempt> try_lock(const LockInfo& info) const {
     Outcome<BlobStatus> found = blob_.status();
@@ -161,9 +195,10 @@ class StateBlob final : public Client {
     held_ = held;
   }
 
-  const Blob blob_;
   const std::string path_;
+  const Blob blob_;
   const bool snapshots_;
+  SideBlobs side_;
   std::mutex mutex_;
   std::string lease_;  // the one that this client has asked for
   bool held_ = false;
@@ -173,8 +208,8 @@ class StateBlob final : public Client {
 
 }  // namespace
 
-std::unique_ptr<Client> open_state_blob(azure::StorageAccount& account, const std::string& path, bool snapshots) {
-  return std::make_unique<StateBlob>(account, path, snapshots);
+std::unique_ptr<Client> open_state_blob(azure::StorageAccount& account, const BlobOptions& options) {
+  return std::make_unique<StateBlob>(account, options);
 }
 
 }  // namespace pravo::remote::azurerm

@@ -8,7 +8,13 @@
 
 namespace pravo::remote::azurerm {
 
-// `path` is "CONTAINER/BLOB". With `snapshots`, one is taken before each write.
-std::unique_ptr<Client> open_state_blob(azure::StorageAccount& account, const std::string& path, bool snapshots);
+struct BlobOptions {
+  std::string container;
+  std::string blob;
+  std::string side_prefix;  // of the blobs of its journals
+  bool snapshots = false;   // one is taken before each write
+};
+
+std::unique_ptr<Client> open_state_blob(azure::StorageAccount& account, const BlobOptions& options);
 
 }  // namespace pravo::remote::azurerm

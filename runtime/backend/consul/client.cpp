@@ -9,6 +9,7 @@
 #include "ir/functions/gzip.h"
 #include "runtime/backend/consul/payload.h"
 #include "runtime/backend/consul/session_lock.h"
+#include "runtime/backend/consul/side_keys.h"
 #include "runtime/support/digest.h"
 
 namespace pravo::remote::consul {
@@ -42,7 +43,8 @@ class ConsulClient final : public Client {
       : api_(api),
         options_(std::move(options)),
         folder_(llvm::StringRef(options_.path).rtrim('/').str() + "/"),
-        lock_(api, options_.path, folder_) {}
+        lock_(api, options_.path, folder_),
+        side_(api, folder_) {}
 
   std::string name() const override { return options_.name; }
 
@@ -98,6 +100,7 @@ class ConsulClient final : public Client {
   Status unlock() override { return lock_.unlock(); }
   Outcome<std::optional<LockInfo>> holder() override { return lock_.holder(); }
   Status force_unlock(const std::string& id) override { return lock_.force_unlock(id); }
+  SideStore* side_store() override { return &side_; }
 
  private:
   std::string chunk_folder(const std::string& hash) const { return fmt::format("{}tfstate.{}/", folder_, hash); }
@@ -156,6 +159,7 @@ class ConsulClient final : public Client {
   const StateOptions options_;
   const std::string folder_;
   SessionLock lock_;
+  SideKeys side_;
 };
 
 }  // namespace

@@ -140,8 +140,8 @@ Outcome<std::string> Bucket::download(const std::string& object, const std::stri
                  fmt::format("cannot read `{}`: the data does not match its checksum", describe(object))};
 }
 
-Outcome<std::string> Bucket::write(const std::string& object, std::string_view data, const std::string& generation,
-                                   const Keys& keys) {
+Outcome<std::string> Bucket::write(const std::string& object, std::string_view data,
+                                   const std::optional<std::string>& generation, const Keys& keys) {
   const std::string digest = runtime::md5(data);
   std::string boundary = to_hex(digest);
   while (data.find(boundary) != std::string_view::npos) boundary = to_hex(runtime::md5(boundary));
@@ -153,8 +153,8 @@ Outcome<std::string> Bucket::write(const std::string& object, std::string_view d
       "--{0}\r\nContent-Type: application/json\r\n\r\n{1}\r\n"
       "--{0}\r\nContent-Type: application/json\r\n\r\n{2}\r\n--{0}--\r\n",
       boundary, description, data);
-  oauth::Fields query = {
-      {"uploadType", "multipart"}, {"name", object}, {"ifGenerationMatch", generation.empty() ? "0" : generation}};
+  oauth::Fields query = {{"uploadType", "multipart"}, {"name", object}};
+  if (generation) query.emplace_back("ifGenerationMatch", generation->empty() ? "0" : *generation);
   if (!keys.kms.empty()) query.emplace_back("kmsKeyName", keys.kms);
   const std::string url = fmt::format("{}/upload/storage/v1/b/{}/o", address_.origin, escape_component(address_.name));
   WebRequest request{"POST", oauth::with_query(url, query), key_headers(keys), body};

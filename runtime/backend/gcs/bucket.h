@@ -39,9 +39,10 @@ class Bucket {
   // An object that must exist, in this generation; empty: the current one.
   Outcome<std::string> download(const std::string& object, const std::string& generation);
   Outcome<Stored> read(const std::string& object, const Keys& keys = {});
-  // On condition that the object has this generation, or with an empty one that it does not exist.
-  Outcome<std::string> write(const std::string& object, std::string_view data, const std::string& generation,
-                             const Keys& keys = {});
+  // On condition that the object has this generation, or with an empty one that it does not exist. Nothing is no
+  // condition.
+  Outcome<std::string> write(const std::string& object, std::string_view data,
+                             const std::optional<std::string>& generation, const Keys& keys = {});
   // An empty generation is no condition. An object that does not exist is no failure.
   Status remove(const std::string& object, const std::string& generation);
 

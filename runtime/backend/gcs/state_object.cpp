@@ -15,10 +15,41 @@ struct FoundLock {
   std::string stored_id;  // the one in the object, by which its writer recognises it
 };
 
+class SideObjects final : public SideStore {
+ public:
+  SideObjects(Bucket& bucket, const std::string& state, const Keys& keys)
+      : bucket_(bucket), prefix_(state + ".pravoc/"), keys_(keys) {}
+
+  Outcome<std::vector<std::string>> list() override { return side_names(bucket_.list(prefix_), prefix_); }
+
+  Outcome<std::optional<std::string>> get(const std::string& name) override {
+    Outcome<Stored> stored = bucket_.read(prefix_ + name, keys_);
+    if (stored.failure) return *stored.failure;
+    return std::move(stored.value.data);
+  }
+
+  Status put(const std::string& name, std::string_view data) override {
+    return bucket_.write(prefix_ + name, data, std::nullopt, keys_).failure;
+  }
+
+  Status remove(std::span<const std::string> names) override {
+    return remove_each(names, [&](const std::string& name) { return bucket_.remove(prefix_ + name, ""); });
+  }
+
+ private:
+  Bucket& bucket_;
+  const std::string prefix_;
+  const Keys& keys_;
+};
+
 class StateObject final : public Client {
  public:
   StateObject(Bucket& bucket, const std::string& stem, Keys keys)
-      : bucket_(bucket), state_(stem + std::string(kStateSuffix)), lock_(stem + ".tflock"), keys_(std::move(keys)) {}
+      : bucket_(bucket),
+        state_(stem + std::string(kStateSuffix)),
+        lock_(stem + ".tflock"),
+        keys_(std::move(keys)),
+        side_(bucket, state_, keys_) {}
 
   std::string name() const override { return bucket_.describe(state_); }
   Outcome<Stored> get() override { return bucket_.read(state_, keys_); }
@@ -82,6 +113,8 @@ class StateObject final : public Client {
     return bucket_.remove(lock_, found.value->info.id);
   }
 
+  SideStore* side_store() override { return &side_; }
+
  private:
   Outcome<std::optional<FoundLock>> find_lock() {
     const Outcome<Stored> stored = bucket_.read(lock_);
@@ -103,6 +136,7 @@ class StateObject final : public Client {
   const std::string state_;
   const std::string lock_;
   const Keys keys_;
+  SideObjects side_;
   std::mutex mutex_;
   std::string own_id_;
   std::string generation_;  // of this client's lock; empty if there is none, or the reply was lost

@@ -4,12 +4,12 @@
 
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "runtime/backend/backend.h"
+#include "runtime/backend/remote/side_store.h"
 #include "runtime/backend/remote/state_name.h"
 #include "runtime/support/retry.h"
 #include "runtime/support/settings.h"
@@ -23,17 +23,6 @@ struct Stored {
   // a truncated body are failures.
   std::optional<std::string> data;
   std::string version;  // whatever put() needs to detect a change; may be empty
-};
-
-// Small objects beside a state, where Terraform takes none for a workspace. Names match [a-zA-Z0-9-]+.
-class SideStore {
- public:
-  virtual ~SideStore() = default;
-  virtual Outcome<std::vector<std::string>> list() = 0;
-  virtual Outcome<std::optional<std::string>> get(const std::string& name) = 0;
-  virtual Status put(const std::string& name, std::string_view data) = 0;
-  // In this order, as far as the store keeps one. A name that does not exist is no failure.
-  virtual Status remove(std::span<const std::string> names) = 0;
 };
 
 struct LockAttempt {

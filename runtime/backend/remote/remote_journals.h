@@ -35,7 +35,7 @@ class RemoteJournals final : public runtime::JournalStore {
   void report(Diagnostics& diags) override;
   std::string how_to_discard(const runtime::LeftJournal& journal) const override;
 
-  bool is_only_local() override { return side_store() == nullptr; }
+  bool is_only_local() override { return side_store() == nullptr || !refusal_.get().empty(); }
   std::string unconfirmed_name() const override { return directory_.path() + "/unconfirmed"; }
   std::vector<runtime::UnconfirmedObject> unconfirmed(FileError& error) override;
   bool set_unconfirmed(const std::vector<runtime::UnconfirmedObject>& objects, FileError& error) override;

@@ -29,9 +29,8 @@ class SideObjects final : public SideStore {
       : bucket_(bucket), options_(options), prefix_(object + ".pravoc/") {}
 
   Outcome<std::vector<std::string>> list() override {
-    Outcome<std::vector<std::string>> names = bucket_.list(prefix_);
-    for (std::string& name : names.value) name.erase(0, prefix_.size());
-    std::erase_if(names.value, [&](const std::string& name) { return !aws::is_word(name, "-") || is_state(name); });
+    Outcome<std::vector<std::string>> names = side_names(bucket_.list(prefix_), prefix_);
+    std::erase_if(names.value, [&](const std::string& name) { return is_state(name); });
     return names;
   }
 
@@ -52,8 +51,7 @@ class SideObjects final : public SideStore {
     std::vector<std::string> keys;
     keys.reserve(names.size());
     for (const std::string& name : names.first(names.size() - 1)) keys.push_back(prefix_ + name);
-    // A batch has no order and may fail in part. The last segment of a journal has to outlast the others, since it
-    // tells that the state has all of them.
+    // A batch has no order and may fail in part.
     if (Status failure = bucket_.remove_all(keys)) return failure;
     return bucket_.remove(prefix_ + names.back());
   }

@@ -3,6 +3,7 @@ import json
 
 from contract import Contract, is_write
 from fixtures import GATE, holds_state, mentions, wait_until
+from project_case import needs
 from proxy import Fault
 from working_directory import encryption
 
@@ -26,7 +27,7 @@ resource "ledger_object" "part" {
 
 
 def is_for_journal(exchange):
-    """Its place is `KEY.pravoc/` on s3, and a table on pg."""
+    """Its place is a folder `.pravoc`, or a table on pg."""
     return any(mentions(exchange.request, name) for name in (".pravoc", "journal")) and not is_write(exchange)
 
 
@@ -92,6 +93,7 @@ class JournalContract(Contract):
         self.assertEqual(list(self.recorded_objects().values()), ["ledger_object.part[2]"], result)
         self.assertNotIn("[possibly-created]", result.output)
 
+    @needs("terraform-1.15")
     def test_terraform_writes_the_first_state_after_a_kill(self):
         objects, _ = self.killed(self.checkout(THREE))
         self.after_kill(self.checkout(THREE), "plan")
@@ -100,14 +102,17 @@ class JournalContract(Contract):
         self.expect_recovery(self.checkout(THREE), objects, "create-recovered")
         self.assertEqual(json.loads(self.stored())["lineage"], lineage)
 
+    @needs("terraform-1.15")
     def test_terraform_takes_no_journal_for_a_workspace(self):
         checkout = self.checkout(THREE)
+        # On some backends, Terraform's `init` needs the lock.
+        theirs = self.checkout("", self.fixture.port, peer=True)
         checkout.run("workspace", "new", "blue")
         self.killed(checkout)
         for file in (self.top / "objects").iterdir():
             file.unlink()
         self.killed(self.checkout(THREE))
-        listed = self.checkout("", self.fixture.port, peer=True).run("workspace", "list")
+        listed = theirs.run("workspace", "list")
         self.assertEqual(listed.output.partition("*")[2].split(), ["default", "blue"], listed)
 
     def test_a_forbidden_journal_is_kept_locally(self):
@@ -120,9 +125,14 @@ class JournalContract(Contract):
     def test_a_journal_that_may_only_be_listed_is_kept_locally(self):
         checkout = self.checkout(THREE)
         self.proxy.before = lambda exchange: Fault.FORBID if mentions(exchange.request, '{"journal":') else None
-        result = checkout.apply()
+        result = checkout.apply("-strict")
         self.assertEqual(result.diagnostics("warning"), ["journal-only-local"], result)
         self.assertEqual(self.recorded_objects().keys(), self.real_objects().keys())
+
+    def test_a_record_may_exceed_the_limit_of_a_value_in_consul(self):
+        module = THREE.replace('"part ${count.index}"', 'join("", [for n in range(600) : format("%01000d", n)])')
+        objects, _ = self.killed(self.checkout(module))
+        self.expect_recovery(self.checkout(module), objects)
 
     def test_uploads_grow_linearly(self):
         checkout = self.checkout(MANY)
@@ -138,4 +148,5 @@ class JournalContract(Contract):
         checkout.apply("-var=size=401")
         self.assertEqual(sum(map(is_write, self.proxy.exchanges)), 1)
         attempts = sum(holds_state(exchange.request) for exchange in self.proxy.exchanges)
-        self.assertLess(self.proxy.uploaded, attempts * len(self.stored("w400")) + 30000)
+        encoding = 4 / 3 if self.fixture.name == "consul" else 1
+        self.assertLess(self.proxy.uploaded, attempts * encoding * len(self.stored("w400")) + 30000)

@@ -70,7 +70,6 @@ class Azurite(servers.Server):
 class Fixture:
     name = "azurerm"
     has_workspaces = True
-    has_journal = False
     lock_outlives_holder = True
     peer_can_use = True
 

@@ -13,7 +13,6 @@ CHUNK_SIZE = 512 * 1024
 class Fixture:
     name = "consul"
     has_workspaces = True
-    has_journal = False
     lock_outlives_holder = True  # until its session expires, after 15 to 30 seconds
     peer_can_use = True
 

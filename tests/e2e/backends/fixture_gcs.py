@@ -12,7 +12,6 @@ HOSTS = ["storage.googleapis.com", "oauth2.googleapis.com", "sts.googleapis.com"
 class Fixture:
     name = "gcs"
     has_workspaces = True
-    has_journal = False
     lock_outlives_holder = True
     peer_can_use = True
 

@@ -16,7 +16,6 @@ def identifier(name):
 class Fixture:
     name = "pg"
     has_workspaces = True
-    has_journal = True
     lock_outlives_holder = False
     peer_can_use = True
 

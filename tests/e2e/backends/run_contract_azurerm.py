@@ -4,11 +4,11 @@
 """The contract of remote backends, on `azurerm`."""
 import unittest
 
-import contract
+import contract_journal
 import fixture_azurerm
 
 
-class Test(contract.Contract):
+class Test(contract_journal.JournalContract):
     make_fixture = fixture_azurerm.Fixture
 
 

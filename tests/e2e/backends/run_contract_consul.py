@@ -3,11 +3,11 @@
 """The contract of remote backends, on `consul`."""
 import unittest
 
-import contract
+import contract_journal
 import fixture_consul
 
 
-class Test(contract.Contract):
+class Test(contract_journal.JournalContract):
     make_fixture = fixture_consul.Fixture
 
 

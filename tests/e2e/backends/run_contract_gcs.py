@@ -2,11 +2,11 @@
 """The contract of remote backends, on `gcs`."""
 import unittest
 
-import contract
+import contract_journal
 import fixture_gcs
 
 
-class Test(contract.Contract):
+class Test(contract_journal.JournalContract):
     make_fixture = fixture_gcs.Fixture
 
 

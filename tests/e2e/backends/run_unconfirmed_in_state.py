@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-# ctest-labels: services
 """A backend without a place for journals keeps unconfirmed creates in the state, for the next job."""
 import unittest
 
-import servers
+import fixture_http
 from depot import Depot, item
+from fixtures import backend_block
 from project_case import block
 
 SPECIFICATION = """package site
@@ -18,8 +18,7 @@ class UnconfirmedInState(Depot):
     in_process = False  # the provider crashes
 
     def backend(self):
-        consul = self.enterContext(servers.Consul())
-        return block('backend "consul"', f'address = "{consul.address}"', 'path = "state"')
+        return backend_block(self.enterContext(fixture_http.Fixture()), "state")
 
     def job(self, files):
         self.setUp()

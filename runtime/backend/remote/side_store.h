@@ -1,0 +1,34 @@
+// Small objects beside a remote state: its journals, and its list of unconfirmed objects.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <llvm/ADT/STLFunctionalExtras.h>
+
+#include "runtime/support/retry.h"
+
+namespace pravo::remote {
+
+// The objects lie where Terraform takes none for a workspace. Names match [a-zA-Z0-9-]+.
+class SideStore {
+ public:
+  virtual ~SideStore() = default;
+  virtual Outcome<std::vector<std::string>> list() = 0;
+  virtual Outcome<std::optional<std::string>> get(const std::string& name) = 0;
+  virtual Status put(const std::string& name, std::string_view data) = 0;
+  // The last name goes last, since the last segment of a journal tells that the state has all of them. A name that does
+  // not exist is no failure.
+  virtual Status remove(std::span<const std::string> names) = 0;
+};
+
+// The result of SideStore::list(), from the keys that start with `prefix`.
+Outcome<std::vector<std::string>> side_names(Outcome<std::vector<std::string>> keys, std::string_view prefix);
+
+// SideStore::remove() for a store that deletes one object in each request.
+Status remove_each(std::span<const std::string> names, llvm::function_ref<Status(const std::string&)> remove_one);
+
+}  // namespace pravo::remote
