@@ -14,7 +14,7 @@ import tempfile
 from typing import Any, NamedTuple
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.append(str(HERE.parents[1] / "tests/support"))
+sys.path += [str(HERE.parents[1] / folder) for folder in ("tests/support", "tests/e2e/backends")]
 sys.dont_write_bytecode = True
 from execution import Failed, complete, execute  # noqa: E402
 from fixtures import PEER, Checkout, backend_block, instances, proxy_for  # noqa: E402
@@ -44,6 +44,10 @@ def median(costs: list[Cost]) -> Cost:
     return Cost(*(statistics.median(cost[field] for cost in costs) for field in range(len(Cost._fields))))
 
 
+def open_fixture(backend: str) -> Any:
+    return importlib.import_module(f"fixture_{backend}").Fixture()
+
+
 def one_round(fixture: Any, proxy: Any, program: str, state: str, size: int) -> dict[str, Cost]:
     costs = {}
     with tempfile.TemporaryDirectory(prefix="pravo-bench-") as work:
@@ -64,8 +68,7 @@ def one_round(fixture: Any, proxy: Any, program: str, state: str, size: int) -> 
 
 
 def measure(backend: str, programs: list[str], options: argparse.Namespace) -> list[list[str]]:
-    with importlib.import_module(f"fixture_{backend}").Fixture() as fixture, \
-            proxy_for(fixture, options.latency / 1000) as proxy:
+    with open_fixture(backend) as fixture, proxy_for(fixture, options.latency / 1000) as proxy:
         rounds = [[one_round(fixture, proxy, program, f"bench{repeat}x{n}", options.resources)
                    for n, program in enumerate(programs)] for repeat in range(options.repeats)]
     rows = []
