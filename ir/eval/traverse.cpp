@@ -113,7 +113,7 @@ Result<Value> attribute(const Value& given, std::string_view name) {
   if (given.is_null())
     return fail(EvalErrorKind::Null, fmt::format("the value is null, so it has no attribute `{}`", name), 0);
   // The common case, without making a type.
-  if (given.kind() == ValueKind::Object || given.kind() == ValueKind::Map) {
+  if (given.is_keyed()) {
     if (const Value* found = given.find(name)) return found->with_marks(marks);
     if (given.kind() == ValueKind::Map)
       return fail(EvalErrorKind::Missing, fmt::format("this map has no element `{}`", name), 0);

@@ -53,8 +53,7 @@ bool is_name(std::string_view text) {
 }
 
 Result<bool> check_variables(const Call& call, const Value& variables) {
-  if (variables.kind() != ValueKind::Object && variables.kind() != ValueKind::Map)
-    return call.wrong_type(1, "the variables must be a map or an object");
+  if (!variables.is_keyed()) return call.wrong_type(1, "the variables must be a map or an object");
   for (const Str& name : variables.keys().all())
     if (!is_name(name))
       return call.fault(

@@ -166,9 +166,7 @@ std::unique_ptr<EvalError> wrong_count(const FunctionInfo& info, size_t given) {
 
 // The error that a template has whatever its secret variables are, such as a missing variable. It can be shown in full.
 std::unique_ptr<EvalError> error_without_secrets(const Value& path, const Value& variables, EvalHost& host) {
-  if (any(path.deep_marks() | variables.marks()) ||
-      (variables.kind() != ValueKind::Object && variables.kind() != ValueKind::Map))
-    return nullptr;
+  if (any(path.deep_marks() | variables.marks()) || !variables.is_keyed()) return nullptr;
   std::vector<Value> values;
   for (const Value& value : variables.elements()) values.push_back(any(value.deep_marks()) ? Value::unknown() : value);
   const std::array arguments{path, Value::object(variables.keys(), std::move(values))};

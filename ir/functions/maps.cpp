@@ -200,7 +200,7 @@ Result<Value> run_Merge(const Call& call, const Type& result) {
     const Value& v = call[i];
     if (v.is_null()) continue;
     marks |= v.marks();
-    if (v.kind() == ValueKind::Map || v.kind() == ValueKind::Object) continue;
+    if (v.is_keyed()) continue;
     // type_Merge stops looking at an untyped null. After one, Terraform accepts an empty list too.
     if (!v.is_compound() || v.length() > 0) return call.wrong_type(static_cast<int>(i), "a map or object is required");
     call.host.note(Quirk::MergedEmptyList);

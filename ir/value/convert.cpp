@@ -227,7 +227,7 @@ class Converter {
   Result<std::vector<Value>> run_elements(const Value& v, const Type& element, bool unify_again) {
     std::vector<Value> out;
     out.reserve(v.length());
-    bool keyed = v.kind() == ValueKind::Map || v.kind() == ValueKind::Object;
+    bool keyed = v.is_keyed();
     path_.emplace_back();
     for (size_t i = 0; i < v.length(); ++i) {
       path_.back() = keyed ? PathStep::key(v.key(i)) : PathStep::at(i);
@@ -298,7 +298,7 @@ class Converter {
   }
 
   Result<Value> run_map(const Value& v, const Type& to) {
-    if (v.kind() != ValueKind::Map && v.kind() != ValueKind::Object) return mismatch(v, to);
+    if (!v.is_keyed()) return mismatch(v, to);
     bool map = v.kind() == ValueKind::Map;
     if (map && v.length() == 0 && !can_convert(v.type(), to, safe_)) return mismatch(v, to);
     Type element = to.element();

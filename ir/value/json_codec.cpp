@@ -134,7 +134,7 @@ class Encoder {
   void write_plain(const Value& v) {
     PRAVOC_CHECK(v.is_known());
     if (!v.is_compound()) return write_scalar(v);
-    bool keyed = v.kind() == ValueKind::Map || v.kind() == ValueKind::Object;
+    bool keyed = v.is_keyed();
     out_ += keyed ? '{' : '[';
     for (size_t i = 0; i < v.length() && !full(); ++i) {
       if (i > 0) out_ += ',';
@@ -164,7 +164,7 @@ class Encoder {
       return;
     }
     if (!v.is_compound()) return write_scalar(v);
-    bool keyed = v.kind() == ValueKind::Map || v.kind() == ValueKind::Object;
+    bool keyed = v.is_keyed();
     PRAVOC_CHECK(type.is_collection() || type.elements().size() == v.length());
     out_ += keyed ? '{' : '[';
     for (size_t i = 0; i < v.length(); ++i) {

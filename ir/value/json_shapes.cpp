@@ -94,7 +94,7 @@ void write_unknown_shape(JsonWriter& w, const Value& value) {
     w.flag(value.is_unknown());
     return;
   }
-  bool keyed = value.kind() == ValueKind::Map || value.kind() == ValueKind::Object;
+  bool keyed = value.is_keyed();
   w.open(keyed ? '{' : '[');
   for (size_t i = 0; i < value.length(); ++i) {
     const Value& element = value.element(i);

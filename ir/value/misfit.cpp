@@ -134,7 +134,7 @@ class MisfitSearch {
   }
 
   void parts(const Value& v, const Type& to) {
-    bool keyed = v.kind() == ValueKind::Object || v.kind() == ValueKind::Map;
+    bool keyed = v.is_keyed();
     bool sequence = v.kind() == ValueKind::Tuple || v.kind() == ValueKind::List;
     if (keyed && to.kind() == TypeKind::Object) return attributes(v, to);
     if (keyed && to.kind() == TypeKind::Map) {

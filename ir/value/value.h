@@ -144,6 +144,7 @@ class Value {
   bool is_known() const { return kind_ != ValueKind::Unknown; }
   bool is_scalar() const { return kind_ >= ValueKind::Bool && kind_ <= ValueKind::String; }  // known, and not null
   bool is_compound() const { return kind_ >= ValueKind::List; }
+  bool is_keyed() const { return kind_ == ValueKind::Map || kind_ == ValueKind::Object; }
   bool is_wholly_known() const;  // nothing unknown inside either; O(1)
   Type type() const;
   bool has_type(TypeKind kind) const;  // of type()'s kind, cheaper

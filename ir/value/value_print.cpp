@@ -73,7 +73,7 @@ void append_string(StrBuilder& out, std::string_view text, unsigned indent) {
 void append_value(StrBuilder& out, const Value& v, unsigned indent);
 
 void append_elements(StrBuilder& out, const Value& v, unsigned indent) {
-  bool keyed = v.kind() == ValueKind::Map || v.kind() == ValueKind::Object;
+  bool keyed = v.is_keyed();
   out += keyed ? '{' : '[';
   for (size_t i = 0; i < v.length(); ++i) {
     if (out.size() > kMaxText) return;
@@ -182,7 +182,7 @@ void append_debug(StrBuilder& out, const Value& v) {
     case ValueKind::Map:
     case ValueKind::Tuple:
     case ValueKind::Object: {
-      bool keyed = v.kind() == ValueKind::Map || v.kind() == ValueKind::Object;
+      bool keyed = v.is_keyed();
       bool collection = v.kind() != ValueKind::Tuple && v.kind() != ValueKind::Object;
       if (collection) out += v.kind() == ValueKind::List ? "list" : v.kind() == ValueKind::Set ? "set" : "map";
       if (collection && v.length() == 0) {

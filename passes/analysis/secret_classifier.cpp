@@ -112,7 +112,7 @@ Suspicion suspicion_of(std::string_view name, Suspicion outer) {
 }
 
 Suspicion suspicion_of_element(const Value& compound, size_t index, Suspicion outer) {
-  if (compound.kind() != ValueKind::Object && compound.kind() != ValueKind::Map) {
+  if (!compound.is_keyed()) {
     // As in `["--password", "..."]`.
     const bool follows_text = index > 0 && compound.element(index - 1).kind() == ValueKind::String;
     const std::string_view option = follows_text ? compound.element(index - 1).as_string() : "";

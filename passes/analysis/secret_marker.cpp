@@ -113,7 +113,7 @@ Value SecretMarker::mark(const Value& value, Suspicion suspicion, bool is_input)
   if (const auto known = marked_.find(key); known != marked_.end() && !is_released) return known->second.second;
   Value out = value;
   if (value.is_compound()) {
-    const bool has_keys = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+    const bool has_keys = value.is_keyed();
     const llvm::SaveAndRestore<bool> inside(is_inside_secret_, is_inside_secret_ || any(value.marks()));
     std::vector<Value> parts;
     parts.reserve(value.length());

@@ -30,7 +30,7 @@ Value with_secret_part(const Value& value, std::span<const std::string_view> pat
                        llvm::function_ref<Value(const Value&)> mark_part) {
   if (path.empty()) return value.is_null() ? value : mark_part(value);
   if (!value.is_compound() || any(value.marks())) return value;
-  const bool has_keys = value.kind() == ValueKind::Map || value.kind() == ValueKind::Object;
+  const bool has_keys = value.is_keyed();
   std::vector<Value> parts(value.elements().begin(), value.elements().end());
   for (size_t i = 0; i < parts.size(); ++i)
     if (!has_keys || path.back().empty() || path.back() == value.key(i).view())

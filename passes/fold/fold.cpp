@@ -335,8 +335,7 @@ class Folder {
     return fmt::format("`count` is {} here", *rows);
   }
   static std::string missing_of_keys(const Value& all, const Value& key) {
-    if (all.kind() == ValueKind::Map || all.kind() == ValueKind::Object)
-      return all.find(key.as_string()) != nullptr ? std::string() : "`for_each` has no such key";
+    if (all.is_keyed()) return all.find(key.as_string()) != nullptr ? std::string() : "`for_each` has no such key";
     if (all.kind() != ValueKind::Set || !all.is_wholly_known()) return {};
     for (const Value& element : all.elements())
       if (element.kind() != ValueKind::String || element.as_string() == key.as_string()) return {};

@@ -289,7 +289,7 @@ bool predicts(const MarkTrees& trees, Names& names, MarkTreeId tree, const Value
     if (part->is_unknown()) known |= node.symbolic ? node.deep | MarkSet::Sensitive : node.deep;
     if (!contains(known, part->marks() & bits)) return false;
     if (!part->is_compound() || contains(known, part->deep_marks() & bits)) continue;
-    bool keyed = part->kind() == ValueKind::Map || part->kind() == ValueKind::Object;
+    bool keyed = part->is_keyed();
     for (size_t i = 0; i < part->length(); ++i) {
       const Value& element = part->element(i);
       if (!any(element.deep_marks() & bits)) continue;

@@ -19,8 +19,6 @@ std::optional<Value> planned_scalar(Planned value, const Type& type) {
   return converted.ok() ? std::optional(*converted) : std::nullopt;
 }
 
-bool is_keyed_value(const Value& value) { return value.kind() == ValueKind::Map || value.kind() == ValueKind::Object; }
-
 }  // namespace
 
 std::vector<PlannedStep> trail_steps(const PlannedTrail* trail) {
@@ -180,7 +178,7 @@ Planned PlannedValues::result(const Result<Value>& value, Planned cause) {
   if (!is_small(*value)) return {};
   std::vector<Planned> parts;
   for (const Value& element : value->elements()) parts.push_back(result(element, cause));
-  if (!is_keyed_value(*value)) return sequence(std::move(parts), Coverage::Whole, value->kind() == ValueKind::Set);
+  if (!value->is_keyed()) return sequence(std::move(parts), Coverage::Whole, value->kind() == ValueKind::Set);
   std::map<std::string, Planned> fields;
   for (size_t i = 0; i < parts.size(); ++i) fields.emplace(value->key(i).view(), parts[i]);
   return mapping(fields);
@@ -214,7 +212,7 @@ std::optional<PlannedElements> PlannedValues::elements(Planned value) {
   if (const Value* known = value.constant()) {
     const Result<Iteration> over = iterate(*known);
     if (!over.ok() || exhausted()) return std::nullopt;
-    out.keyed = is_keyed_value(*known);
+    out.keyed = known->is_keyed();
     for (size_t i = 0; i < over->size(); ++i)
       out.entries.emplace_back(constant(over->key(i)), constant(over->value(i)));
     return out;

@@ -73,7 +73,7 @@ Expansion for_each_domain(const Value& v, bool imports) {
   if (v.is_null()) return refusal("it is null");
   Expansion out;
   out.domain.kind = Domain::Kind::ForEach;
-  if (v.kind() == ValueKind::Map || v.kind() == ValueKind::Object) {
+  if (v.is_keyed()) {
     out.domain.keys = v.keys();
   } else if (imports && v.is_compound() &&
              (v.kind() != ValueKind::Set || (v.type().element().kind() != TypeKind::String && v.is_wholly_known()))) {

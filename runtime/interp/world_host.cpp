@@ -138,7 +138,7 @@ Result<Value> WorldHost::render_template(std::string_view text, std::string_view
     return fail(EvalErrorKind::Value, "a template cannot call a template function, except in OpenTofu's dialect");
   if (template_stack_use(template_depth_ == 0) > kMaxTemplateStack || template_depth_ == kMaxTemplateDepth)
     return fail(EvalErrorKind::Limit, "templates are nested too deeply");
-  if (variables.kind() != ValueKind::Object && variables.kind() != ValueKind::Map)
+  if (!variables.is_keyed())
     return fail(EvalErrorKind::Type, "the variables of a template must be an object or a map", 1);
   if (!spend(kStepsPerTemplate + text.size())) return too_many_steps();
   std::vector<std::string> names;

@@ -14,8 +14,6 @@ namespace pravo::runtime {
 
 namespace {
 
-bool is_keyed_value(const Value& value) { return value.kind() == ValueKind::Object || value.kind() == ValueKind::Map; }
-
 Value empty_collection(const Type& type) {
   if (type.kind() == TypeKind::List) return Value::list(type.element(), {});
   if (type.kind() == TypeKind::Set) return Value::set(type.element(), {});
@@ -76,7 +74,7 @@ class MockFiller {
 
   Value make_attribute(const SchemaAttribute& schema, const Value* given) {
     if (schema.nested == nullptr) return make(schema.type, given);
-    if (given != nullptr && !is_keyed_value(*given)) return misfit(schema.type, "an object", *given);
+    if (given != nullptr && !given->is_keyed()) return misfit(schema.type, "an object", *given);
     // The configuration has no elements that the object could apply to.
     if (schema.type.is_collection()) return empty_collection(schema.type);
     const SchemaBlock& inside = schema.nested->block;
@@ -93,7 +91,7 @@ class MockFiller {
     if (type.kind() == TypeKind::Object) return make_mock_object(type, given);
     if (given == nullptr) return generate(type);
     if (type.is_collection() && type.element().kind() == TypeKind::Object) {
-      if (!given->is_compound() || is_keyed_value(*given) != (type.kind() == TypeKind::Map))
+      if (!given->is_compound() || given->is_keyed() != (type.kind() == TypeKind::Map))
         return misfit(type, "a " + type.friendly_name(), *given);
       return collect(*given, each_element(*given, [&](const Value& part) { return make(type.element(), &part); }),
                      type);
@@ -102,7 +100,7 @@ class MockFiller {
   }
 
   Value make_mock_object(const Type& type, const Value* given) {
-    if (given != nullptr && !is_keyed_value(*given)) return misfit(type, "an object", *given);
+    if (given != nullptr && !given->is_keyed()) return misfit(type, "an object", *given);
     std::vector<Value> parts;
     for (size_t i = 0; i < type.elements().size(); ++i) {
       path_.push_back(PathStep::attribute(type.keys().str(i)));
@@ -164,8 +162,8 @@ class MockFiller {
   }
 
   Value collect(const Value& like, std::vector<Value> parts, const Type& type) {
-    return converted(
-        is_keyed_value(like) ? Value::object(like.keys(), std::move(parts)) : Value::tuple(std::move(parts)), type);
+    return converted(like.is_keyed() ? Value::object(like.keys(), std::move(parts)) : Value::tuple(std::move(parts)),
+                     type);
   }
 
   Value converted(const Value& value, const Type& type) {
@@ -174,7 +172,7 @@ class MockFiller {
   }
 
   void check_names(const SchemaBlock& schema, const Value* given) {
-    for (size_t i = 0; given != nullptr && is_keyed_value(*given) && i < given->length(); ++i) {
+    for (size_t i = 0; given != nullptr && given->is_keyed() && i < given->length(); ++i) {
       const std::string_view name = given->key(i).view();
       const SchemaAttribute* known = schema.attribute(name);
       if (schema.block(name) != nullptr || (known != nullptr && (known->computed || known->nested != nullptr)))

@@ -16,7 +16,7 @@ class Coercion {
   Value block(const SchemaBlock& schema, const Value& config) {
     if (config.is_unknown()) return Value::unknown(schema.type).with_marks(config.marks());
     if (config.is_null()) return Value::null(schema.type).with_marks(config.marks());
-    if (config.kind() != ValueKind::Object && config.kind() != ValueKind::Map) {
+    if (!config.is_keyed()) {
       error("an object is required");
       return Value::null(schema.type);
     }
@@ -91,7 +91,7 @@ class Coercion {
     if (given.is_unknown()) return Value::unknown(type).with_marks(given.marks());
     if (schema.nesting == NestingMode::Single) return block(schema.block, given);
     if (schema.nesting == NestingMode::Map) {
-      if (given.kind() != ValueKind::Map && given.kind() != ValueKind::Object) return wrong(type, "a map of objects");
+      if (!given.is_keyed()) return wrong(type, "a map of objects");
       std::vector<Value> values;
       for (size_t i = 0; i < given.length(); ++i) {
         Step step(path_, given.key(i));
@@ -132,7 +132,7 @@ class Coercion {
       count_blocks(schema, 0);
       return empty_nested(schema);
     }
-    const bool keyed = given->kind() == ValueKind::Map || given->kind() == ValueKind::Object;
+    const bool keyed = given->is_keyed();
     const bool sequence = given->kind() == ValueKind::Tuple || given->kind() == ValueKind::List;
     if (schema.nesting == NestingMode::Map) {
       // Labels are keys; who read the configuration without a schema does not have them.

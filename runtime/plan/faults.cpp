@@ -16,7 +16,7 @@ bool same(const Value& a, const Value& b) {
   // Equal but for refinements somewhere inside.
   if (a.kind() != b.kind() || !a.is_compound() || a.is_wholly_known() || b.is_wholly_known()) return false;
   if (a.length() != b.length()) return false;
-  if ((a.kind() == ValueKind::Map || a.kind() == ValueKind::Object) && !(a.keys() == b.keys())) return false;
+  if (a.is_keyed() && !(a.keys() == b.keys())) return false;
   for (size_t i = 0; i < a.length(); ++i)
     if (!same(a.element(i), b.element(i))) return false;
   return true;

@@ -8,7 +8,7 @@ namespace {
 
 // Empty unless it is known and public.
 std::string_view public_text_at(const Value& holder, std::string_view key) {
-  if ((holder.kind() != ValueKind::Object && holder.kind() != ValueKind::Map) || any(holder.marks())) return {};
+  if (!holder.is_keyed() || any(holder.marks())) return {};
   const Value* text = holder.find(key);
   if (text == nullptr || text->kind() != ValueKind::String || any(text->marks())) return {};
   return text->as_string();

@@ -151,7 +151,7 @@ Value unknown_like(const Value& value) {
   if (value.kind() == ValueKind::Set) return Value::unknown().with_marks(value.deep_marks());
   std::vector<Value> parts;
   for (const Value& part : value.elements()) parts.push_back(unknown_like(part));
-  const bool keyed = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+  const bool keyed = value.is_keyed();
   return keyed ? Value::object(value.keys(), std::move(parts)) : Value::tuple(std::move(parts));
 }
 

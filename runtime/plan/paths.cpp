@@ -12,7 +12,7 @@ const Value* follow_path(const Value& value, std::span<const PathStep> path) {
   const Value* at = &value;
   for (const PathStep& step : path) {
     if (!at->is_compound()) return nullptr;
-    bool keyed = at->kind() == ValueKind::Map || at->kind() == ValueKind::Object;
+    bool keyed = at->is_keyed();
     if (step.kind == PathStep::Kind::Index) {
       if (keyed || at->kind() == ValueKind::Set || step.index >= at->length()) return nullptr;
       at = &at->element(step.index);
@@ -73,8 +73,8 @@ Value keep_prior(const Value& prior, const Value& config, std::span<const PathSt
     if (!(values[step.index].type() == element)) return config;
     return Value::list(element, std::move(values));
   }
-  bool keyed = config.kind() == ValueKind::Map || config.kind() == ValueKind::Object;
-  if (!keyed || (prior.kind() != ValueKind::Map && prior.kind() != ValueKind::Object)) return config;
+  bool keyed = config.is_keyed();
+  if (!keyed || !prior.is_keyed()) return config;
   const Value* p = prior.find(step.name.view());
   const Value* c = config.find(step.name.view());
   bool map = config.kind() == ValueKind::Map;

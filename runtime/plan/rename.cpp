@@ -22,7 +22,7 @@ bool fits_plan(const Value& object, const Value& planned) {
   if (!planned.is_compound()) return object.without_marks().equals_raw(planned.without_marks());
   if (object.length() != planned.length()) return false;
   for (size_t i = 0; i < planned.length(); ++i) {
-    const bool has_keys = planned.kind() == ValueKind::Map || planned.kind() == ValueKind::Object;
+    const bool has_keys = planned.is_keyed();
     if (has_keys && object.key(i).view() != planned.key(i).view()) return false;
     const auto fits = [&](const Value& element) { return fits_plan(element, planned.element(i)); };
     if (planned.kind() == ValueKind::Set ? std::ranges::none_of(object.elements(), fits) : !fits(object.element(i)))

@@ -28,7 +28,7 @@ Value with_loose_parts(const Value& compound, llvm::function_ref<Value(const Val
   std::vector<Value> parts;
   parts.reserve(compound.length());
   for (const Value& element : compound.elements()) parts.push_back(part_of(element));
-  const bool has_keys = compound.kind() == ValueKind::Object || compound.kind() == ValueKind::Map;
+  const bool has_keys = compound.is_keyed();
   return has_keys ? Value::object(compound.keys(), std::move(parts)) : Value::tuple(std::move(parts));
 }
 

@@ -35,7 +35,7 @@ std::optional<Iteration> constant_instances(ModuleConstants& constants, InstId e
   } else if (source.kind() == ValueKind::Set) {
     if (!std::ranges::all_of(source.elements(), [](const Value& key) { return key.kind() == ValueKind::String; }))
       return std::nullopt;
-  } else if (source.kind() != ValueKind::Map && source.kind() != ValueKind::Object) {
+  } else if (!source.is_keyed()) {
     return std::nullopt;
   }
   Result<Iteration> over = iterate(source);

@@ -16,12 +16,10 @@ namespace pravo::preflight {
 
 namespace {
 
-bool is_json_object(const Value& value) { return value.kind() == ValueKind::Object || value.kind() == ValueKind::Map; }
-
 // A single value may stand for a list.
 std::span<const Value> listed_values(const Value* value) {
   if (value == nullptr) return {};
-  return value->is_compound() && !is_json_object(*value) ? value->elements() : std::span(value, 1);
+  return value->is_compound() && !value->is_keyed() ? value->elements() : std::span(value, 1);
 }
 
 std::optional<std::string_view> known_text(const Value* value) {
@@ -55,8 +53,8 @@ class PolicyGrammar {
 
   // A misspelt element would also be reported as missing, so the caller stops after one.
   bool has_valid_keys(const Value& object, const std::string& owner, const std::vector<std::string_view>& allowed) {
-    if (object.is_known() && !object.is_null() && !is_json_object(object)) add(owner + " is not a JSON object");
-    if (!is_json_object(object)) return false;
+    if (object.is_known() && !object.is_null() && !object.is_keyed()) add(owner + " is not a JSON object");
+    if (!object.is_keyed()) return false;
     const size_t before = faults_.size();
     for (size_t i = 0; i < object.length(); ++i) {
       const std::string_view key = object.key(i).view();
@@ -85,7 +83,7 @@ class PolicyGrammar {
     for (const char* element : {"Resource", "NotResource"})
       for (const Value& resource : listed_values(statement.find(element))) check_resource(resource);
     if (use_ != PolicyUse::Resource) check_id(known_text(statement.find("Sid")).value_or(""));
-    if (const Value* condition = statement.find("Condition"); condition != nullptr && is_json_object(*condition))
+    if (const Value* condition = statement.find("Condition"); condition != nullptr && condition->is_keyed())
       for (size_t i = 0; i < condition->length(); ++i) check_operator(condition->key(i).view());
   }
 

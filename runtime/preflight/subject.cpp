@@ -151,8 +151,7 @@ std::vector<std::string> Scope::strings(const RuleExpression& expression) {
 Value Scope::arguments(const BoundRule& rule, const RuleExpression& expression) {
   Value given = evaluate(expression);
   if (given.is_unknown()) return given;
-  if (given.kind() != ValueKind::Object && given.kind() != ValueKind::Map)
-    return fail(expression, "an object is required");
+  if (!given.is_keyed()) return fail(expression, "an object is required");
   if (rule.data == nullptr) return given;
   if (subject_.own_location && is_configurable(rule.data->block, subject_.rules->location->argument)) {
     std::vector<std::pair<Str, Value>> entries{{Str(subject_.rules->location->argument), subject_.location()}};

@@ -71,7 +71,7 @@ Value with_placeholders(const Value& value, std::span<const Str> secrets, bool& 
 bool has_withheld(const Value& value) {
   const auto holds = [](const Str& text) { return text.view().find(kWithheld) != std::string_view::npos; };
   if (!value.is_compound()) return value.kind() == ValueKind::String && holds(value.as_str());
-  const bool has_keys = value.kind() == ValueKind::Map || value.kind() == ValueKind::Object;
+  const bool has_keys = value.is_keyed();
   return (has_keys && std::ranges::any_of(value.keys().all(), holds)) ||
          std::ranges::any_of(value.elements(), has_withheld);
 }

@@ -62,7 +62,7 @@ std::vector<Str> secret_texts(std::span<const Value> values) {
       }
       if (!part->is_compound()) continue;
       for (const Value& element : part->elements()) todo.emplace_back(&element, marked);
-      if (marked && (part->kind() == ValueKind::Map || part->kind() == ValueKind::Object))
+      if (marked && part->is_keyed())
         for (const Str& key : part->keys().all())
           if (key.size() >= kShortest && !is_common_word(key)) out.push_back(key);
     }

@@ -29,7 +29,7 @@ Value withhold(const Value& value, std::span<const Str> secrets, bool& found) {
   return value.transform([&](std::span<const PathStep> /*path*/, const Value& part) {
     if (part.kind() == ValueKind::String && has_secret(part.as_string()))
       return Value::string("").with_marks(part.marks());
-    if (part.kind() != ValueKind::Map && part.kind() != ValueKind::Object) return part;
+    if (!part.is_keyed()) return part;
     if (std::ranges::none_of(part.keys().all(), [&](const Str& key) { return has_secret(key.view()); })) return part;
     // The names of an object's attributes are in its type too.
     return part.kind() == ValueKind::Map ? Value::null(part.type()) : Value();

@@ -100,7 +100,7 @@ std::vector<std::string> change_reasons(const Plan& plan, const InstanceChange& 
 // Names only the top level, whose names come from the schema. Keys further down can be secret.
 std::string changed_attribute_names(const InstanceChange& change) {
   if (change.action != Action::Update && !is_replace(change.action)) return {};
-  if (!is_keyed(change.before) || !is_keyed(change.after)) return {};
+  if (!change.before.is_keyed() || !change.after.is_keyed()) return {};
   // A write-only argument can force a replacement although it is null on both sides.
   std::set<std::string_view> forcing;
   for (const Path& path : change.replace_paths)

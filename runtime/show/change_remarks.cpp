@@ -17,13 +17,13 @@ bool same_but_for_unset(const Value& a, const Value& b) {
   if (a.is_null() || b.is_null()) return is_zero_value(a) && is_zero_value(b);
   if (!a.is_compound() || a.kind() != b.kind())
     return same_value(a.without_deep_marks(MarkSet::Sensitive), b.without_deep_marks(MarkSet::Sensitive));
-  return (!is_keyed(a) || std::ranges::equal(a.keys().all(), b.keys().all())) &&
+  return (!a.is_keyed() || std::ranges::equal(a.keys().all(), b.keys().all())) &&
          std::ranges::equal(a.elements(), b.elements(), same_but_for_unset);
 }
 
 bool overwrites_drift(const Value& recorded, const Value& found, const Value& planned) {
   if (planned.is_unknown() || same_but_for_unset(recorded, found) || same_but_for_unset(found, planned)) return false;
-  if (!is_keyed(recorded) || !is_keyed(found) || !is_keyed(planned)) return true;
+  if (!recorded.is_keyed() || !found.is_keyed() || !planned.is_keyed()) return true;
   const auto overwrites = [&](const Str& key) {
     const auto at = [&](const Value& side) { return side.find(key) != nullptr ? *side.find(key) : Value(); };
     return overwrites_drift(at(recorded), at(found), at(planned));
@@ -46,7 +46,7 @@ std::vector<std::string> ChangeRemarks::of(const InstanceChange& change) const {
     const InstanceChange& drift = *found->second;
     if (drift.action == Action::Delete && change.action == Action::Create)
       out.emplace_back("the object in the state no longer exists");
-    if (drift.action == Action::Update && is_keyed(change.after) &&
+    if (drift.action == Action::Update && change.after.is_keyed() &&
         overwrites_drift(drift.before, drift.after, change.after))
       out.emplace_back("undoes a change that was made outside of this configuration");
   }

@@ -38,7 +38,7 @@ unsigned likeness(const Value& before, const Value& after) {
   if (any(before.marks()) || any(after.marks())) return 0;
   if (before.kind() == ValueKind::String && after.kind() == ValueKind::String)
     return text_likeness(before.as_string(), after.as_string());
-  if (!is_keyed(before) || !is_keyed(after)) return same_value(before, after) ? 100 : 0;
+  if (!before.is_keyed() || !after.is_keyed()) return same_value(before, after) ? 100 : 0;
   size_t same = 0;
   size_t all = before.length();
   for (size_t i = 0; i < after.length(); ++i) {
@@ -66,7 +66,7 @@ namespace {
 std::vector<Match> versions(std::span<const Value> before, std::span<const Value> after) {
   auto related = [](const Value& b, const Value& a) {
     return a.is_unknown() || b.is_null() || a.is_null() ||
-           (b.is_compound() == a.is_compound() && is_keyed(b) == is_keyed(a));
+           (b.is_compound() == a.is_compound() && b.is_keyed() == a.is_keyed());
   };
   std::vector<Match> out;
   const size_t n = before.size();
@@ -140,7 +140,7 @@ std::vector<const Value*> new_versions(const std::vector<const Value*>& gone, st
   std::vector<const Value*> out(gone.size(), nullptr);
   if (gone.size() * come.size() > kMaxPairs) return out;
   for (size_t i = 0; i < gone.size(); ++i) {
-    if (!is_keyed(*gone[i])) continue;
+    if (!gone[i]->is_keyed()) continue;
     size_t best = come.size();
     unsigned most = kSameElement - 1;
     for (size_t k = 0; k < come.size(); ++k) {
@@ -168,7 +168,7 @@ bool is_empty(const Value& v) {
 
 // Whether two objects differ at most in that one has null where the other is empty.
 bool same_but_for_null(const Value& before, const Value& after) {
-  if (!is_keyed(before) || !is_keyed(after) || before.length() != after.length()) return false;
+  if (!before.is_keyed() || !after.is_keyed() || before.length() != after.length()) return false;
   if (any(before.marks()) || any(after.marks())) return false;
   for (size_t i = 0; i < before.length(); ++i) {
     const Value& old = before.element(i);
@@ -199,17 +199,17 @@ std::vector<std::pair<const Value*, const Value*>> take_same(std::vector<const V
 
 std::vector<std::string_view> telling_names(std::span<const Value> elements) {
   std::vector<std::string_view> out(std::begin(kTellApart), std::end(kTellApart));
-  if (elements.size() < 2 || !is_keyed(elements[0])) return out;
+  if (elements.size() < 2 || !elements[0].is_keyed()) return out;
   std::vector<std::string_view> long_ones;
   for (size_t i = 0; i < elements[0].length(); ++i) {
     const Value& first = elements[0].element(i);
     const std::string_view name = elements[0].key(i).view();
     const bool differs = std::any_of(elements.begin() + 1, elements.end(), [&](const Value& element) {
-      const Value* other = is_keyed(element) ? element.find(name) : nullptr;
+      const Value* other = element.is_keyed() ? element.find(name) : nullptr;
       return other == nullptr || !first.equals_raw(*other);
     });
     const bool secret = std::any_of(elements.begin(), elements.end(), [&](const Value& element) {
-      const Value* part = is_keyed(element) ? element.find(name) : nullptr;
+      const Value* part = element.is_keyed() ? element.find(name) : nullptr;
       return part != nullptr && any(part->deep_marks());
     });
     if (differs && !secret) (first.is_compound() ? long_ones : out).push_back(name);

@@ -107,7 +107,7 @@ void Diff::value(const Value& v, unsigned level, Mark mark) {
     scalar(v);
     return end_of_line();
   }
-  if (is_keyed(v)) {
+  if (v.is_keyed()) {
     out_.text("{");
     end_of_line();
     std::vector<NamedChange> parts;
@@ -160,7 +160,7 @@ bool Diff::json(const Value& before, const Value* after, unsigned level, Mark ma
 void Diff::change(const Value& before, const Value& after, unsigned level) {
   bool hidden = is_hidden(before) || is_hidden(after);
   if (!hidden && !after.is_unknown() && !before.is_null() && !after.is_null()) {
-    if (is_keyed(before) && is_keyed(after)) return object_change(before, after, level);
+    if (before.is_keyed() && after.is_keyed()) return object_change(before, after, level);
     if (is_sequence(before) && is_sequence(after)) return sequence_change(before, after, level);
     if (before.kind() == ValueKind::Set && after.kind() == ValueKind::Set) return set_change(before, after, level);
     if (before.kind() == ValueKind::String && after.kind() == ValueKind::String) {

@@ -16,7 +16,6 @@
 
 namespace pravo::runtime {
 
-inline bool is_keyed(const Value& v) { return v.kind() == ValueKind::Map || v.kind() == ValueKind::Object; }
 inline bool is_sequence(const Value& v) { return v.kind() == ValueKind::List || v.kind() == ValueKind::Tuple; }
 
 // A named part: an attribute of an object or an element of a map. Null pointers: it is not there.

@@ -48,7 +48,7 @@ Value hide_as(const Value& v, const Value& other) {
   if (v.is_null() || any(v.marks()) || !any(other.deep_marks())) return v;
   if (any(other.marks())) return hidden(v);
   if (v.is_unknown()) return v;
-  if (is_keyed(v) && is_keyed(other)) {
+  if (v.is_keyed() && other.is_keyed()) {
     std::vector<Value> out;
     for (size_t i = 0; i < v.length(); ++i) {
       const Value* same = other.find(v.key(i).view());

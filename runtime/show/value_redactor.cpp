@@ -21,7 +21,7 @@ namespace {
 void add_unmarked_texts(const Value& value, TextSet& out) {
   if (any(value.marks()) || value.is_null()) return;
   for (size_t i = 0; value.is_compound() && i < value.length(); ++i) {
-    if (is_keyed(value)) out.emplace(value.key(i).view());
+    if (value.is_keyed()) out.emplace(value.key(i).view());
     add_unmarked_texts(value.element(i), out);
   }
   const std::string text = scalar_text(value);
@@ -32,13 +32,13 @@ void add_unmarked_texts(const Value& value, TextSet& out) {
 }
 
 void add_flattened(const Value& value, std::vector<const Value*>& out) {
-  if (!value.is_compound() || is_keyed(value)) return out.push_back(&value);
+  if (!value.is_compound() || value.is_keyed()) return out.push_back(&value);
   for (const Value& element : value.elements()) add_flattened(element, out);
 }
 
 Type type_of_element(const Type& type, const Value& value, size_t index) {
   if (type.kind() == TypeKind::Object) {
-    const size_t attribute = is_keyed(value) ? type.find(value.key(index).view()) : Type::npos;
+    const size_t attribute = value.is_keyed() ? type.find(value.key(index).view()) : Type::npos;
     return attribute == Type::npos ? Type() : type.elements()[attribute];
   }
   return type.is_collection() ? type.element() : Type();
@@ -52,7 +52,7 @@ Value without_schema_names(const Value& value, const Type& type) {
   parts.reserve(value.length());
   for (size_t i = 0; i < value.length(); ++i)
     parts.push_back(without_schema_names(value.element(i), type_of_element(type, value, i)));
-  const bool has_own_keys = is_keyed(value) && type.kind() != TypeKind::Object;
+  const bool has_own_keys = value.is_keyed() && type.kind() != TypeKind::Object;
   return (has_own_keys ? Value::object(value.keys(), std::move(parts)) : Value::tuple(std::move(parts)))
       .with_marks(value.marks());
 }
@@ -104,7 +104,7 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
   for (const Str& text : change_.received) add_own_secret(text);
   if (!change_.is_drift && !change_.before.is_null()) add_unmarked_texts(change_.after, kept_);
   for (const Value* side : {&change_.before, &change_.after})
-    for (size_t i = 0; any(side->deep_marks()) && is_keyed(*side) && i < side->length(); ++i)
+    for (size_t i = 0; any(side->deep_marks()) && side->is_keyed() && i < side->length(); ++i)
       if (any(side->element(i).deep_marks()) && !passes::is_plain_parameter(change_.type, *side, side->key(i))) {
         const Value secret = without_schema_names(side->element(i), type_of_element(change_.schema_type, *side, i));
         for (const Str& text : secret_texts({&secret, 1})) add_own_secret(text);
@@ -136,7 +136,7 @@ std::vector<std::pair<Str, Value>> ValueRedactor::record() {
 ValueRedactor::Place ValueRedactor::at_key(const Place& outer, std::string_view key) const {
   Place inner{{}, outer.suspicion, outer.is_old, outer.is_doubted, outer.in_document, outer.was_public};
   for (const Value* given : outer.given)
-    if (const Value* member = is_keyed(*given) ? given->find(key) : is_secret_argument(given) ? given : nullptr)
+    if (const Value* member = given->is_keyed() ? given->find(key) : is_secret_argument(given) ? given : nullptr)
       add_flattened(*member, inner.given);
   // A secret may have had this key before a rename.
   inner.is_doubted |= change_.record.is_null() && !outer.given.empty() && inner.given.empty();
@@ -180,12 +180,12 @@ Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
   is_vouched_ = place.is_old && !change_.record.is_null() && schema != nullptr && !schema->computed;
   const bool is_blind_destroy = change_.record.is_null() && change_.after.is_null() && !change_.type.empty();
   place.is_doubted = is_blind_destroy ? !identifies_object(name) : change_.is_foreign && passes::names_script(name);
-  const Value* planned = is_keyed(change_.after) ? change_.after.find(name) : nullptr;
+  const Value* planned = change_.after.is_keyed() ? change_.after.find(name) : nullptr;
   place.is_doubted |=
       change_.record.is_null() && planned != nullptr && planned->is_null() && !secrets_.flow.secrets.empty();
   beside_.clear();
   for (const Value* given : place.given) add_unmarked_texts(*given, beside_);
-  if (const Value* argument = is_keyed(change_.config) ? change_.config.find(name) : nullptr;
+  if (const Value* argument = change_.config.is_keyed() ? change_.config.find(name) : nullptr;
       argument != nullptr && place.is_old && !place.given.empty())
     add_unmarked_texts(*argument, beside_);
   return part(object.element(index), place);
@@ -193,7 +193,7 @@ Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
 
 bool ValueRedactor::has_secret_keys(const Value& value, const Place& place) const {
   const bool may_be_secret = std::ranges::any_of(place.given, is_secret_argument);
-  return is_keyed(value) && std::ranges::any_of(value.keys().all(), [&](const Str& key) {
+  return value.is_keyed() && std::ranges::any_of(value.keys().all(), [&](const Str& key) {
            return !is_public(key, place) && (may_be_secret || is_copy(key));
          });
 }
@@ -206,15 +206,15 @@ Value ValueRedactor::part(const Value& value, const Place& place) {
   std::vector<Value> parts;
   parts.reserve(value.length());
   for (size_t i = 0; i < value.length(); ++i) {
-    Place inner = is_keyed(value) ? at_key(place, value.key(i)) : place;
+    Place inner = value.is_keyed() ? at_key(place, value.key(i)) : place;
     inner.suspicion = passes::suspicion_of_element(value, i, place.suspicion);
     parts.push_back(part(value.element(i), inner));
   }
   if (std::ranges::equal(parts, value.elements(), {}, &Value::bits, &Value::bits)) return value;
   // A set would take the mark of one element as a whole.
-  return is_recording_ && !is_keyed(value) ? Value::tuple(std::move(parts))
-         : is_recording_                   ? Value::object(value.keys(), std::move(parts))
-                                           : with_elements(value, std::move(parts));
+  return is_recording_ && !value.is_keyed() ? Value::tuple(std::move(parts))
+         : is_recording_                    ? Value::object(value.keys(), std::move(parts))
+                                            : with_elements(value, std::move(parts));
 }
 
 bool ValueRedactor::is_public(std::string_view text, const Place& place) const {
@@ -344,7 +344,7 @@ Value ValueRedactor::withhold(const Value& value, const Place& place, std::strin
   if (!place.given.empty())
     value.walk([&](std::span<const PathStep>, const Value& part) {
       outlines_.try_emplace(scalar_text(part), outline);
-      for (size_t i = 0; is_keyed(part) && i < part.length(); ++i)
+      for (size_t i = 0; part.is_keyed() && i < part.length(); ++i)
         outlines_.try_emplace(std::string(part.key(i).view()), kWithheldText);
       return true;
     });

@@ -13,8 +13,6 @@ namespace pravo::remote {
 
 namespace {
 
-bool has_members(const Value& value) { return value.kind() == ValueKind::Object || value.kind() == ValueKind::Map; }
-
 std::string unknown_setting(std::string_view name, const std::vector<std::string_view>& known) {
   const std::string_view meant = closest_name(name, known);
   return fmt::format("there is no argument `{}`{}", runtime::visible_line(name),
@@ -23,7 +21,7 @@ std::string unknown_setting(std::string_view name, const std::vector<std::string
 
 // convert() would drop a misspelled attribute of an object, and refuse one that is left out.
 Outcome<Value> conform_setting(const Value& given, const Type& type) {
-  if (type.kind() == TypeKind::Object && has_members(given)) {
+  if (type.kind() == TypeKind::Object && given.is_keyed()) {
     std::vector<Setting> members;
     members.reserve(type.keys().size());
     for (size_t i = 0; i < type.keys().size(); ++i) members.push_back({type.keys()[i], type.elements()[i]});
@@ -38,7 +36,7 @@ Outcome<Value> conform_setting(const Value& given, const Type& type) {
 }  // namespace
 
 Outcome<Value> conform_settings(std::span<const Setting> settings, const Value& given) {
-  if (!given.is_null() && !has_members(given)) return Failure{Failure::Kind::Permanent, "an object is required"};
+  if (!given.is_null() && !given.is_keyed()) return Failure{Failure::Kind::Permanent, "an object is required"};
   std::vector<std::string_view> names(settings.size());
   std::ranges::transform(settings, names.begin(), &Setting::name);
   for (size_t i = 0; !given.is_null() && i < given.length(); ++i)
@@ -59,7 +57,7 @@ Outcome<Value> conform_settings(std::span<const Setting> settings, const Value& 
 }
 
 Value Settings::get(std::string_view name) const {
-  const Value* found = has_members(object_) ? object_.find(name) : nullptr;
+  const Value* found = object_.is_keyed() ? object_.find(name) : nullptr;
   return found == nullptr ? Value() : *found;
 }
 
@@ -95,14 +93,14 @@ std::vector<std::string> Settings::texts(std::string_view name) const {
 std::map<std::string, std::string> Settings::text_map(std::string_view name) const {
   std::map<std::string, std::string> out;
   const Value value = get(name);
-  for (size_t i = 0; has_members(value) && i < value.length(); ++i)
+  for (size_t i = 0; value.is_keyed() && i < value.length(); ++i)
     if (value.element(i).kind() == ValueKind::String) out.emplace(value.key(i).view(), value.element(i).as_string());
   return out;
 }
 
 std::string Settings::identity(Variables prefixes) const {
   std::string out;
-  for (size_t i = 0; has_members(object_) && i < object_.length(); ++i)
+  for (size_t i = 0; object_.is_keyed() && i < object_.length(); ++i)
     if (const std::string_view name = object_.key(i).view();
         has(name) && std::ranges::any_of(prefixes, [&](std::string_view prefix) { return name.starts_with(prefix); }))
       out += fmt::format("{}={},{}\n", name, text(name), flag(name));

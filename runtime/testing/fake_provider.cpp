@@ -49,7 +49,7 @@ std::string show(const Value& value) {
   if (value.is_unknown()) return "?";
   if (value.is_null()) return "null";
   if (!value.is_compound()) return debug_string(value);
-  const bool keyed = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+  const bool keyed = value.is_keyed();
   std::string out;
   for (size_t i = 0; i < value.length(); ++i) {
     const Value& part = value.element(i);

@@ -147,8 +147,7 @@ std::string encode_parsable_expression(const Value& value) {
 }
 
 Result<std::string> encode_variables(const Value& value) {
-  if (value.kind() != ValueKind::Object && value.kind() != ValueKind::Map)
-    return fail(EvalErrorKind::Type, "an object with one attribute per variable is required", 0);
+  if (!value.is_keyed()) return fail(EvalErrorKind::Type, "an object with one attribute per variable is required", 0);
   Source source;
   for (size_t i = 0; i < value.length(); ++i) {
     if (!is_hcl_name(value.key(i).view()))

@@ -54,9 +54,7 @@ OtherState missing_state(std::string_view name, std::string_view workspace) {
   return out;
 }
 
-bool holds_settings(const Value& config) {
-  return config.kind() == ValueKind::Object || config.kind() == ValueKind::Map;
-}
+bool holds_settings(const Value& config) { return config.is_keyed(); }
 
 // Empty where it is absent.
 std::string setting_text(const Value& config, std::string_view name) {

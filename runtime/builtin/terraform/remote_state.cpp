@@ -8,8 +8,7 @@ namespace pravo::builtin {
 provider::Messages validate_remote_state(const Value& config) {
   provider::Messages out = validate_state_location(config);
   const Value& defaults = *config.find("defaults");
-  if (defaults.kind() != ValueKind::Object && defaults.kind() != ValueKind::Map && !defaults.is_null() &&
-      !defaults.is_unknown())
+  if (!defaults.is_keyed() && !defaults.is_null() && !defaults.is_unknown())
     out.push_back({Severity::Error,
                    "invalid default values",
                    "`defaults` must be an object",

@@ -23,7 +23,7 @@ bool is_credential(const Value& backend, std::string_view name) {
 // Null unless it is an object or a map.
 const Value* backend_settings(const Value& object) {
   const Value* config = object.kind() == ValueKind::Object ? object.find("config") : nullptr;
-  const bool keyed = config != nullptr && (config->kind() == ValueKind::Object || config->kind() == ValueKind::Map);
+  const bool keyed = config != nullptr && config->is_keyed();
   return keyed && object.find("backend") != nullptr ? config : nullptr;
 }
 

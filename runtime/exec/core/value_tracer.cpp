@@ -136,7 +136,7 @@ std::optional<Value> ValueTracer::peek(ValueRef value, unsigned depth) {
     if (const Value* known = interpreter_.computed(*value.module, value.inst, value.row)) return *known;
   if (inst.kind != OpKind::Attr || depth > kMostTracedKeys) return std::nullopt;
   const std::optional<Value> base = peek(operand_of(value, 0), depth + 1);
-  if (!base || (base->kind() != ValueKind::Object && base->kind() != ValueKind::Map)) return std::nullopt;
+  if (!base || !base->is_keyed()) return std::nullopt;
   const Value* found = base->find(interpreter_.program().text(NameId(inst.payload)));
   return found == nullptr ? std::nullopt : std::optional(*found);
 }

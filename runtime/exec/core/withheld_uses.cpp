@@ -14,7 +14,7 @@ namespace {
 
 bool reads_withheld(const Value& value, std::span<const std::optional<std::string>> keys) {
   if (keys.empty() || !value.is_compound()) return has_withheld(value);
-  const bool has_keys = value.kind() == ValueKind::Map || value.kind() == ValueKind::Object;
+  const bool has_keys = value.is_keyed();
   for (size_t i = 0; i < value.length(); ++i) {
     const std::string key = has_keys ? std::string(value.key(i).view()) : std::to_string(i);
     if (keys[0].value_or(key) == key && reads_withheld(value.element(i), keys.subspan(1))) return true;

@@ -26,8 +26,7 @@ Switch switch_from(std::span<const Str> values, const Value& before, const Value
   if (std::ranges::count(values, text, &Str::view) > 0) return Switch::InPlace;
   const auto is_part = [&](const Str& value) { return text.find(value.view()) != std::string::npos; };
   Switch out = std::ranges::any_of(values, is_part) || repeats_secret(text, values) ? Switch::InDocument : Switch::None;
-  const bool has_keys =
-      after.kind() == before.kind() && (after.kind() == ValueKind::Object || after.kind() == ValueKind::Map);
+  const bool has_keys = after.kind() == before.kind() && after.is_keyed();
   for (size_t i = 0; before.is_compound() && i < before.length(); ++i) {
     if (!has_keys)
       out = std::max(out, std::min(Switch::InDocument, switch_from(values, before.element(i), Value::unknown())));

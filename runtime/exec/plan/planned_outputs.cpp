@@ -22,7 +22,7 @@ Value as_json_would_give(const Value& value) {
   if (value.kind() == ValueKind::Set && !value.is_wholly_known()) return Value::unknown();
   std::vector<Value> elements;
   for (const Value& element : value.elements()) elements.push_back(as_json_would_give(element));
-  const bool has_keys = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+  const bool has_keys = value.is_keyed();
   return has_keys ? Value::object(value.keys(), std::move(elements)) : Value::tuple(std::move(elements));
 }
 
@@ -67,7 +67,7 @@ std::optional<Value> read_planned_outputs(const PlannedRoot& root, const Value& 
   if (root.is_specification && !of_specification) return std::nullopt;
   std::map<std::string, Value> outputs;
   if (const Value* defaults = arguments.find("defaults"); defaults != nullptr && defaults->is_compound()) {
-    if (defaults->kind() != ValueKind::Object && defaults->kind() != ValueKind::Map) return std::nullopt;
+    if (!defaults->is_keyed()) return std::nullopt;
     for (size_t i = 0; i < defaults->length(); ++i)
       outputs[std::string(defaults->key(i).view())] = defaults->element(i);
   }

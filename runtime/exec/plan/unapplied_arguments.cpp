@@ -92,7 +92,7 @@ bool has_configured_value(const Value& actual, const Value& configured) {
     return converted.ok() && converted->equals_raw(actual);
   }
   if (actual.kind() != ValueKind::Object && actual.length() != configured.length()) return false;
-  const bool is_keyed = configured.kind() == ValueKind::Object || configured.kind() == ValueKind::Map;
+  const bool is_keyed = configured.is_keyed();
   for (size_t i = 0; i < configured.length(); ++i) {
     const auto matches = [&](const Value& part) { return has_configured_value(part, configured.element(i)); };
     const PathStep step = is_keyed ? PathStep::key(configured.key(i)) : PathStep::at(i);

@@ -15,7 +15,7 @@ bool same_but_for_credentials(const Value& prior, const Value& planned) {
   if (!planned.is_compound()) return !planned.is_unknown() && (prior.is_unknown() || prior.equals_raw(planned));
   const bool compared = !prior.is_unknown();
   if (compared && (!prior.is_compound() || prior.length() != planned.length())) return false;
-  const bool keyed = planned.kind() == ValueKind::Object || planned.kind() == ValueKind::Map;
+  const bool keyed = planned.is_keyed();
   for (size_t i = 0; i < planned.length(); ++i) {
     if (keyed && names_provider_credential(planned.key(i).view())) continue;
     if (!same_but_for_credentials(compared ? prior.element(i) : prior, planned.element(i))) return false;

@@ -137,7 +137,7 @@ void add_changed_pins(const Value& prior, const Value& planned, Path& path, std:
   const Value absent;
   for (size_t i = 0; i < prior.length(); ++i) {
     const Value* counterpart = nullptr;
-    if (prior.kind() == ValueKind::Object || prior.kind() == ValueKind::Map) {
+    if (prior.is_keyed()) {
       const Str& key = prior.key(i);
       path.push_back(prior.kind() == ValueKind::Map ? PathStep::key(key) : PathStep::attribute(key));
       counterpart = planned.find(key.view());

@@ -59,7 +59,7 @@ std::string text_of_review(const Review& review) {
 // An object in `approved` has only some of the members.
 Value with_approved_parts(const Value& present, const Value& approved) {
   if (any(present.marks())) return present;
-  if (approved.kind() != ValueKind::Object || !runtime::is_keyed(present))
+  if (approved.kind() != ValueKind::Object || !present.is_keyed())
     return any(present.deep_marks()) || approved.kind() == ValueKind::Object ? present : approved;
   std::vector<std::pair<Str, Value>> members;
   for (size_t i = 0; i < present.length(); ++i) members.emplace_back(present.key(i), present.element(i));
@@ -138,7 +138,7 @@ ReadApproval::ReadApproval(Run& run, const runtime::Plan& plan,
 
 Value ReadApproval::shown_parts(const Value& value, const std::string& review) const {
   if (any(value.marks())) return {};
-  if (!runtime::is_keyed(value)) {
+  if (!value.is_keyed()) {
     const runtime::TextSet texts = scalar_texts_of(value);
     const auto is_shown = [&](const std::string& text) {
       return !text.empty() && !outdated_.contains(text) && review.find(trim(text)) != std::string::npos;

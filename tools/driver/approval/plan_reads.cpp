@@ -93,8 +93,8 @@ std::string name_of_part(std::string_view attribute, std::string_view key) {
 // Of another state only the scalar outputs count: a preview has null for those that an earlier root is yet to compute.
 void add_unseen(DataRead& read, std::string_view attribute, std::string_view key, bool is_state) {
   const Value value = member_of(read.result, attribute);
-  if (!is_state && (key.empty() || !runtime::is_keyed(value))) read.unseen[std::string(attribute)] = value;
-  if (!runtime::is_keyed(value) || (!is_state && key.empty())) return;
+  if (!is_state && (key.empty() || !value.is_keyed())) read.unseen[std::string(attribute)] = value;
+  if (!value.is_keyed() || (!is_state && key.empty())) return;
   for (const Str& name : value.keys().all())
     if (const Value member = member_of(value, name.view());
         (key.empty() || key == name.view()) && (!is_state || member.is_scalar()))
@@ -137,7 +137,7 @@ std::map<std::string, Value> parts_of_result(const Value& result) {
   std::map<std::string, Value> out;
   for (const Str& attribute : result.keys().all()) {
     const Value value = out[std::string(attribute.view())] = member_of(result, attribute.view());
-    for (size_t i = 0; runtime::is_keyed(value) && i < value.length(); ++i)
+    for (size_t i = 0; value.is_keyed() && i < value.length(); ++i)
       out[name_of_part(attribute.view(), value.key(i).view())] = member_of(value, value.key(i).view());
   }
   return out;

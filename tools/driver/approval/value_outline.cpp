@@ -19,7 +19,6 @@ namespace pravo::driver {
 
 namespace {
 
-using runtime::is_keyed;
 using runtime::is_zero_value;
 using runtime::same_but_for_unset;
 
@@ -45,7 +44,7 @@ bool is_unknown_block(const Value& element) {
 std::set<std::string_view> keys_of_both(const Value& a, const Value& b) {
   std::set<std::string_view> out;
   for (const Value* side : {&a, &b})
-    for (size_t i = 0; is_keyed(*side) && i < side->length(); ++i) out.insert(side->key(i).view());
+    for (size_t i = 0; side->is_keyed() && i < side->length(); ++i) out.insert(side->key(i).view());
   return out;
 }
 
@@ -68,7 +67,7 @@ Value compared_member(const Value& side, const Value& other, std::string_view ke
 std::vector<PairOfParts> paired_parts(const std::string& path, const Value& before, const Value& after) {
   std::vector<PairOfParts> out;
   if (any(before.marks() | after.marks())) return out;
-  if ((is_keyed(before) || before.is_null()) && (is_keyed(after) || after.is_null()))
+  if ((before.is_keyed() || before.is_null()) && (after.is_keyed() || after.is_null()))
     for (const std::string_view key : keys_of_both(before, after))
       out.push_back({fmt::format("{}[{}]", path, runtime::json_text(key)), compared_member(before, after, key),
                      compared_member(after, before, key)});
@@ -96,7 +95,7 @@ Value without_elements_of(const Value& set, const Value& other) {
 }  // namespace
 
 Value member_of(const Value& object, std::string_view name) {
-  const Value* member = is_keyed(object) ? object.find(name) : nullptr;
+  const Value* member = object.is_keyed() ? object.find(name) : nullptr;
   return member == nullptr ? Value() : member->with_marks(object.marks());
 }
 
@@ -155,13 +154,13 @@ bool Outliner::is_subset(const Value& outlines, const Value& elements) const {
 bool Outliner::matches(const Value& outline, const Value& value) const {
   if (allows_anything(outline)) return true;
   if (value.is_unknown()) return false;
-  if (is_keyed(outline) && (is_keyed(value) || value.is_null()))
+  if (outline.is_keyed() && (value.is_keyed() || value.is_null()))
     return std::ranges::all_of(keys_of_both(outline, value), [&](std::string_view key) {
       return matches(member_of(outline, key), member_of(value, key));
     });
   if (is_zero_value(outline) || is_zero_value(value)) return is_zero_value(outline) && is_zero_value(value);
   if (!value.is_compound()) return runtime::scalar_text(outline) == digest(value);
-  if (!runtime::is_sequence(outline) || is_keyed(value)) return false;
+  if (!runtime::is_sequence(outline) || value.is_keyed()) return false;
   if (value.kind() != ValueKind::Set)
     return std::ranges::equal(outline.elements(), value.elements(), std::bind_front(&Outliner::matches, this));
   // Unknown elements may have turned out equal.

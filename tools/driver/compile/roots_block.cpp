@@ -143,9 +143,7 @@ struct RootsEvaluator {
                  fmt::format("`{}` {}", argument, why));
   }
 
-  static bool has_keys(const Value& value) {
-    return value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
-  }
+  static bool has_keys(const Value& value) { return value.is_keyed(); }
 
   const settings::RootsBlock& block;
   const std::string& top;  // the directory of the file

@@ -22,13 +22,13 @@ bool differs_where_stored(const Value& stored, const Value& before, const Value&
   if (runtime::same_but_for_unset(before, after)) return false;
   if (!stored.is_compound() || !before.is_compound() || before.kind() != after.kind() ||
       before.kind() == ValueKind::Map || before.length() != after.length() || stored.length() == 0 ||
-      runtime::is_keyed(stored) != runtime::is_keyed(before))
+      stored.is_keyed() != before.is_keyed())
     return true;
   // A value of any type is stored beside its type, and has no schema that could grow.
-  if (runtime::is_keyed(stored) && stored.find("type") != nullptr && stored.find("value") != nullptr) return true;
+  if (stored.is_keyed() && stored.find("type") != nullptr && stored.find("value") != nullptr) return true;
   for (size_t i = 0; i < before.length(); ++i) {
     const Value* part =
-        runtime::is_keyed(before) ? stored.find(before.key(i)) : &stored.element(std::min(i, stored.length() - 1));
+        before.is_keyed() ? stored.find(before.key(i)) : &stored.element(std::min(i, stored.length() - 1));
     if (part != nullptr && differs_where_stored(*part, before.element(i), after.element(i))) return true;
   }
   return false;
@@ -109,7 +109,7 @@ class DriftJudge {
     if (instance == nullptr || !instance->current || instance->current->schema_version != change.schema_version)
       return instance != nullptr && change.before.element(attribute).is_null();
     const Value stored = runtime::json_document(instance->current->attributes_json);
-    if (!runtime::is_keyed(stored)) return false;
+    if (!stored.is_keyed()) return false;
     const Value* part = stored.find(change.after.key(attribute));
     return part == nullptr ||
            !differs_where_stored(*part, change.before.element(attribute), change.after.element(attribute));

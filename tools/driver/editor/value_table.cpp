@@ -35,7 +35,7 @@ Value without_secrets(const Value& value) {
   std::vector<Value> parts;
   parts.reserve(value.length());
   for (const Value& element : value.elements()) parts.push_back(without_secrets(element));
-  return runtime::is_keyed(value) ? Value::object(value.keys(), std::move(parts)) : Value::tuple(std::move(parts));
+  return value.is_keyed() ? Value::object(value.keys(), std::move(parts)) : Value::tuple(std::move(parts));
 }
 
 std::string shortened_value(const Value& value, ValueSyntax syntax) {

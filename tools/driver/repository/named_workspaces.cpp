@@ -113,7 +113,7 @@ NamedWorkspaces find_named_workspaces(driver::Compilation& compilation,
   std::vector<Value> mandatory;
   for (const InstId id : lookups) {
     const Value table = table_value(partial.get(), body.operand(id, 0));
-    if ((table.kind() != ValueKind::Object && table.kind() != ValueKind::Map) || any(table.marks())) continue;
+    if (!table.is_keyed() || any(table.marks())) continue;
     for (size_t i = 0; i < table.length(); ++i) out.names.emplace(table.key(i).view());
     if (body.inst(id).operand_count == 2 && !guarded[id.index] && !partial.get().root().layout->in_region(id) &&
         table.length() > 0)

@@ -85,7 +85,7 @@ Shape Shape::of(const Value& value) {
   if (value.kind() == ValueKind::Bool) return text(value.as_bool() ? "true" : "false");
   if (value.kind() == ValueKind::Number) return text(value.as_number().to_string());
   if (value.kind() == ValueKind::String) return text(std::string(value.as_string()));
-  if (value.kind() == ValueKind::Map || value.kind() == ValueKind::Object) {
+  if (value.is_keyed()) {
     Fields fields;
     for (size_t i = 0; i < value.length(); ++i) fields.emplace(value.key(i).view(), of(value.element(i)));
     return object(std::move(fields));

@@ -45,8 +45,7 @@ class DoubleReader {
     if (!value) return;
     const bool is_set = value->kind() == ValueKind::Set;
     const auto is_string = [](const Value& element) { return element.kind() == ValueKind::String; };
-    if (any(value->marks()) || !(is_set ? std::ranges::all_of(value->elements(), is_string)
-                                        : value->kind() == ValueKind::Map || value->kind() == ValueKind::Object)) {
+    if (any(value->marks()) || !(is_set ? std::ranges::all_of(value->elements(), is_string) : value->is_keyed())) {
       diags_.emit(for_each.range(), diag::UnsuitableValue, "a map or a set of strings that is not sensitive");
       failed_ = true;
       return;

@@ -27,7 +27,7 @@ void append_assertion_value(const Value& value, const std::string& indent, std::
   } else if (!value.is_compound()) {
     out += value.is_null() ? "null" : format_value(value);
   } else {
-    const bool keyed = value.kind() == ValueKind::Map || value.kind() == ValueKind::Object;
+    const bool keyed = value.is_keyed();
     const std::string inner = indent + "  ";
     out += keyed ? '{' : '[';
     for (size_t i = 0; i < value.length(); ++i) {

@@ -89,7 +89,7 @@ class Completer {
     if (outline.type.kind() == TypeKind::Object) keys(outline.type.keys());
     if (!outline.value || outline.value->is_null() || any(outline.value->marks())) return;
     const Value& value = *outline.value;
-    if (value.kind() == ValueKind::Object || value.kind() == ValueKind::Map) {
+    if (value.is_keyed()) {
       keys(value.keys());
     } else if (value.kind() == ValueKind::List || value.kind() == ValueKind::Tuple) {
       constexpr size_t kMostIndexes = 100;

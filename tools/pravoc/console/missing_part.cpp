@@ -24,7 +24,7 @@ std::optional<KeySet> keys_of(const Program& program, const ModuleBody& body, In
   if (!is_in_region(body, base)) {
     std::optional<Value> value = value_of(base);
     if (!value || any(value->marks())) return std::nullopt;
-    if (value->kind() == ValueKind::Object || value->kind() == ValueKind::Map) return value->keys();
+    if (value->is_keyed()) return value->keys();
   }
   const Type& type = program.type(body.inst(base).type);
   if (type.kind() != TypeKind::Object) return std::nullopt;

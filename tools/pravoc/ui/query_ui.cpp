@@ -24,7 +24,7 @@ QueryJson public_json(const Value& value) {
     const Result<std::string> text = encode_json(value);
     return text.ok() ? QueryJson::parse(*text) : QueryJson();
   }
-  const bool keyed = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+  const bool keyed = value.is_keyed();
   QueryJson out = keyed ? QueryJson::object() : QueryJson::array();
   for (size_t i = 0; i < value.length(); ++i) {
     if (keyed)

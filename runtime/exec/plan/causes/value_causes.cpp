@@ -15,10 +15,6 @@ namespace pravo::runtime {
 
 namespace {
 
-bool is_map_or_object(const Value& value) {
-  return value.kind() == ValueKind::Map || value.kind() == ValueKind::Object;
-}
-
 // Splits a difference into the innermost parts that differ, so that the sources of equal parts are no candidates.
 void add_differing_parts(const ValueDifference& whole, std::vector<ValueDifference>& out) {
   constexpr size_t kMostParts = 16;
@@ -33,7 +29,7 @@ void add_differing_parts(const ValueDifference& whole, std::vector<ValueDifferen
     inner.part.keys.emplace_back(key);
     add_differing_parts(inner, out);
   };
-  if (is_map_or_object(before) && is_map_or_object(after)) {
+  if (before.is_keyed() && after.is_keyed()) {
     for (size_t i = 0; i < after.length(); ++i)
       add(after.key(i).view(), before.find(after.key(i).view()), &after.element(i));
     for (size_t i = 0; i < before.length(); ++i)
@@ -265,9 +261,7 @@ class CauseSearch {
 
   std::vector<ValueDifference> changed_arguments(ValueRef config, const Value& earlier, const Value& now) const {
     std::vector<ValueDifference> out;
-    if (config.instruction().kind != OpKind::Object || limit_ < 2 || !is_map_or_object(earlier) ||
-        !is_map_or_object(now))
-      return out;
+    if (config.instruction().kind != OpKind::Object || limit_ < 2 || !earlier.is_keyed() || !now.is_keyed()) return out;
     for (const NameId field : config.module->body().fields(config.inst))
       if (const std::string argument(program_.text(field)); differs_in(earlier, now, argument))
         out.push_back({config, {{argument}}, *earlier.find(argument), *now.find(argument)});
@@ -378,7 +372,7 @@ CauseLink find_value_cause(const PlanParts& parts, const ChangedValue& changed, 
 
 Value part_that_is_read(Value value, const ValuePart& part) {
   for (const std::optional<std::string>& key : part.keys) {
-    if (!key || !is_map_or_object(value)) break;
+    if (!key || !value.is_keyed()) break;
     const Value* found = value.find(*key);
     value = found == nullptr ? Value() : Value(*found);
   }

@@ -77,7 +77,7 @@ bool is_known_and_recorded(const Value& config, const Value* recorded) {
   if (any(config.marks()))
     return recorded != nullptr && config.without_deep_marks().equals_raw(recorded->without_deep_marks());
   if (recorded != nullptr && !recorded->is_compound()) recorded = nullptr;
-  const bool is_keyed = config.kind() == ValueKind::Object || config.kind() == ValueKind::Map;
+  const bool is_keyed = config.is_keyed();
   for (size_t i = 0; i < config.length(); ++i) {
     const Value* part = nullptr;
     if (recorded != nullptr && recorded->kind() == config.kind())
@@ -103,7 +103,7 @@ bool add_provider_argument(const Value& value, bool is_credential, KeyText& text
     return true;
   }
   text.number(value.length());
-  const bool is_keyed = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+  const bool is_keyed = value.is_keyed();
   for (size_t i = 0; i < value.length(); ++i) {
     const std::string_view name = is_keyed ? value.key(i).view() : std::string_view();
     const bool names_one = value.kind() == ValueKind::Object && names_provider_credential(name);

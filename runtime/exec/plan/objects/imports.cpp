@@ -30,7 +30,7 @@ std::string_view identity_fault(const Value& value) {
   if (any(value.deep_marks())) return "is sensitive or ephemeral, and would be shown in the plan";
   if (!value.is_wholly_known()) return "is known only after apply";
   if (value.is_null()) return "is null";
-  return value.kind() == ValueKind::Object || value.kind() == ValueKind::Map ? "" : "is not an object";
+  return value.is_keyed() ? "" : "is not an object";
 }
 
 }  // namespace

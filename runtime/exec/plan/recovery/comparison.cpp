@@ -18,7 +18,7 @@ bool contradicts(const Value& planned, const Value& found) {
   if (planned.is_unknown() || (is_zero_value(planned) && is_zero_value(found))) return false;
   if (!planned.is_compound() || planned.kind() != found.kind()) return !planned.equals_raw(found);
   if (planned.length() != found.length()) return true;
-  const bool is_keyed = planned.kind() == ValueKind::Map || planned.kind() == ValueKind::Object;
+  const bool is_keyed = planned.is_keyed();
   for (size_t i = 0; i < planned.length(); ++i) {
     const auto differs = [&](const Value& other) { return contradicts(planned.element(i), other); };
     if (is_keyed && planned.key(i) != found.key(i)) return true;

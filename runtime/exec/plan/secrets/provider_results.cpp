@@ -34,7 +34,7 @@ class ResultMarker {
 
   // With `ignore_changes`, an object keeps an earlier secret.
   void add_kept_arguments(const Value& object) {
-    for (size_t i = 0; is_keyed(config_) && i < config_.length(); ++i)
+    for (size_t i = 0; config_.is_keyed() && i < config_.length(); ++i)
       if (const Value* kept = object.find(config_.key(i)); kept != nullptr && any(config_.element(i).deep_marks()))
         kept->walk([&](std::span<const PathStep>, const Value& part) {
           if (part.kind() == ValueKind::String) kept_.emplace(part.as_string());
@@ -44,7 +44,7 @@ class ResultMarker {
 
   Value attribute(const Value& object, size_t index) {
     const std::string_view name = object.key(index);
-    const Value* argument = is_keyed(config_) ? config_.find(name) : &config_;
+    const Value* argument = config_.is_keyed() ? config_.find(name) : &config_;
     const bool is_secret = is_guessed(object, name) || (argument != nullptr && any(argument->deep_marks()));
     const bool may_repeat = argument == nullptr && any(config_.deep_marks());
     const bool may_read_back = is_data_ && argument == nullptr && recorder_.has_declared();

@@ -23,7 +23,7 @@ void add_possible_secrets(const Value& value, TextSet& out) {
 SecretCopies relayed_values(const builtin::OtherState& state) {
   TextSet texts;
   for (const auto& [reader, outputs] : state.inputs)
-    for (size_t i = 0; is_keyed(outputs) && i < outputs.length(); ++i)
+    for (size_t i = 0; outputs.is_keyed() && i < outputs.length(); ++i)
       if (passes::suspicion_of(outputs.key(i)) != passes::Suspicion::Setting)
         add_possible_secrets(outputs.element(i), texts);
   SecretCopies out;
@@ -48,7 +48,8 @@ std::shared_ptr<const builtin::OtherState> state_behind(const PlanParts& parts, 
 
 bool may_read_declared_output(const PlanParts& parts, const Value& object) {
   const Value* outputs = object.find("outputs");
-  if (outputs == nullptr || !is_keyed(*outputs)) return outputs != nullptr && outputs->is_unknown() && !parts.has_paths;
+  if (outputs == nullptr || !outputs->is_keyed())
+    return outputs != nullptr && outputs->is_unknown() && !parts.has_paths;
   const auto state = state_behind(parts, object);
   return state != nullptr && std::ranges::any_of(state->outputs, [&](const auto& output) {
            // A specification gets no sensitive output.
@@ -77,7 +78,7 @@ Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
   const Value* outputs = object.find("outputs");
   // Any output of a state that only the apply reads may be sensitive.
   if (outputs != nullptr && outputs->is_unknown() && !with_.has_paths) return object.with_marks(MarkSet::Sensitive);
-  if (outputs == nullptr || !is_keyed(*outputs)) return object;
+  if (outputs == nullptr || !outputs->is_keyed()) return object;
   const auto state = state_behind(with_, object);
   std::map<std::string, Value> stored;
   if (state != nullptr) {

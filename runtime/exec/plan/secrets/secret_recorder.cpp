@@ -58,7 +58,7 @@ Value SecretRecorder::mark_constants(const Value& value) const {
   const auto is_secret = [&](std::string_view text) { return constants_.contains(text); };
   return value.transform([&](std::span<const PathStep>, const Value& part) {
     const bool has_secret =
-        is_keyed(part) ? std::ranges::any_of(part.keys().all(), is_secret) : is_secret(scalar_text(part));
+        part.is_keyed() ? std::ranges::any_of(part.keys().all(), is_secret) : is_secret(scalar_text(part));
     return has_secret ? part.with_marks(MarkSet::Sensitive) : part;
   });
 }
@@ -178,7 +178,7 @@ void SecretRecorder::add_outline(const std::string& text, const std::string& out
 void SecretRecorder::add_neighbours(const Value& value, bool is_released) {
   if (any(value.marks())) return;
   for (size_t i = 0; value.is_compound() && i < value.length(); ++i) {
-    if (is_keyed(value)) neighbours_.emplace(value.key(i).view());
+    if (value.is_keyed()) neighbours_.emplace(value.key(i).view());
     add_neighbours(value.element(i), is_released);
   }
   const std::string text = scalar_text(value);
@@ -191,7 +191,8 @@ Value SecretRecorder::masked(const Value& value, bool is_marked) const {
   is_marked |= any(value.marks());
   if (!is_marked && !any(value.deep_marks())) return value;
   const auto is_public_key = [&](const Str& key) { return is_public(key) || program_.names->find(key).valid(); };
-  if (value.is_compound() && (!is_marked || !is_keyed(value) || std::ranges::all_of(value.keys().all(), is_public_key)))
+  if (value.is_compound() &&
+      (!is_marked || !value.is_keyed() || std::ranges::all_of(value.keys().all(), is_public_key)))
     return with_loose_parts(value, [&](const Value& part) { return masked(part, is_marked); });
   if (value.is_unknown())
     if (const auto known = unknown_outlines_.find(&value.refinements()); known != unknown_outlines_.end())

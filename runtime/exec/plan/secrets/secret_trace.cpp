@@ -179,7 +179,7 @@ class SecretTrace final : private EffectSource {
       flow_.keys.emplace((depth < steps.size() ? steps[depth].key : address.key).text.view());
       return;
     }
-    if (config.kind() == ValueKind::Object && is_keyed(planned)) {
+    if (config.kind() == ValueKind::Object && planned.is_keyed()) {
       std::vector<Value> arguments;
       arguments.reserve(config.length());
       for (size_t i = 0; i < config.length(); ++i)

@@ -109,7 +109,7 @@ class RootValues::Evaluation {
     answer(questions, set, "");
     if (defaults != nullptr && defaults->is_unknown()) return *defaults;
     std::vector<std::pair<Str, Value>> out;
-    for (size_t i = 0; defaults != nullptr && runtime::is_keyed(*defaults) && i < defaults->length(); ++i)
+    for (size_t i = 0; defaults != nullptr && defaults->is_keyed() && i < defaults->length(); ++i)
       out.emplace_back(defaults->key(i), defaults->element(i).with_marks(defaults->marks()));
     for (const ValueQuestion& question : questions) {
       const std::vector<ValueRow>& rows = question.answer->rows;
