@@ -7,9 +7,6 @@
 
 namespace pravo::runtime {
 
-// Whether the object could be the result of the plan.
-bool fits_plan(const Value& object, const Value& planned);
-
 inline bool can_move(const InstanceChange& change) {
   return change.action == Action::Delete && change.deposed.empty() && !change.has_moved();
 }

@@ -1,4 +1,5 @@
 #include "runtime/plan/unknown_provider.h"
+#include "runtime/plan/equivalence.h"
 
 #include <algorithm>
 #include <memory>
@@ -10,8 +11,7 @@ namespace {
 
 // Whether a part that the plan of the record changes was found changed already, so that a provider would not send it.
 bool hides_change(const Value& recorded, const Value& found, const Value& planned) {
-  const auto is_empty = [](const Value& one) { return one.is_null() || (one.is_compound() && one.length() == 0); };
-  const auto same = [&](const Value& a, const Value& b) { return (is_empty(a) && is_empty(b)) || a.equals_raw(b); };
+  const auto same = [](const Value& a, const Value& b) { return equivalent(a, b, Unset::Empty); };
   if (planned.is_unknown() || same(recorded, planned) || same(recorded, found)) return false;
   const auto has_same_keys = [&](const Value& one) {
     return one.kind() == ValueKind::Object && std::ranges::equal(one.keys().all(), recorded.keys().all());

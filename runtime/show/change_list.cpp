@@ -11,6 +11,7 @@
 #include "ir/base/check.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/rules.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/show/change_remarks.h"
@@ -117,7 +118,7 @@ std::string changed_attribute_names(const InstanceChange& change) {
     if (same || forcing.contains(name)) continue;
     // The old SDK reads a zero value for each argument that is not set.
     if (is_replace(change.action) && before != nullptr && !before->is_null() && !after.has_type(TypeKind::Dynamic) &&
-        before->deep_marks() == after.deep_marks() && same_but_for_unset(*before, after))
+        before->deep_marks() == after.deep_marks() && equivalent(*before, after))
       continue;
     // A replacement makes every computed attribute unknown, and some types have dozens.
     if (after.is_unknown() && is_replace(change.action))

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "runtime/plan/equivalence.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/sequence_match.h"
 
@@ -161,11 +162,6 @@ std::vector<const Value*> new_versions(const std::vector<const Value*>& gone, st
 
 namespace {
 
-bool is_empty(const Value& v) {
-  return v.is_null() || (v.kind() == ValueKind::String && v.as_string().empty()) ||
-         (v.is_compound() && v.length() == 0);
-}
-
 // Whether two objects differ at most in that one has null where the other is empty.
 bool same_but_for_null(const Value& before, const Value& after) {
   if (!before.is_keyed() || !after.is_keyed() || before.length() != after.length()) return false;
@@ -174,8 +170,8 @@ bool same_but_for_null(const Value& before, const Value& after) {
     const Value& old = before.element(i);
     const Value* now = after.find(before.key(i).view());
     if (now == nullptr) return false;
-    const bool empty = !any(old.deep_marks()) && !any(now->deep_marks()) && is_empty(old) && is_empty(*now);
-    if (!empty && !same_value(old, *now)) return false;
+    const bool is_marked = any(old.deep_marks() | now->deep_marks());
+    if (!(is_marked ? same_value(old, *now) : equivalent(old, *now, Unset::Empty))) return false;
   }
   return true;
 }

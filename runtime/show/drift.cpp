@@ -5,6 +5,7 @@
 #include "ir/program/language_traits.h"
 #include "ir/program/target.h"
 #include "ir/value/with_elements.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/rules.h"
 
 namespace pravo::runtime {
@@ -17,11 +18,6 @@ bool differs(const Value& before, const Value& after, const Path& path) {
   // A path into a set or a block leads nowhere: then the attribute that it starts with is what counts.
   if (old == nullptr && now == nullptr) return path.size() > 1 && differs(before, after, {path.front()});
   return old == nullptr || now == nullptr || !old->equals_raw(*now);
-}
-
-// Providers that use the legacy SDK store either for an unset string.
-bool is_unset_string(const Value& value) {
-  return value.is_null() || (value.kind() == ValueKind::String && value.as_string().empty());
 }
 
 // In the Terraform language, a reference without a literal key, such as `a.b[*].id`, is recorded without its attribute.
@@ -50,7 +46,8 @@ Value relevant_part(const InstanceChange& change, const std::vector<RelevantAttr
       return path->empty() || path->front() == PathStep::attribute(Str(name));
     });
     const Value& after = change.after.element(i);
-    const bool hidden = before != nullptr && (!told || (is_unset_string(*before) && is_unset_string(after)));
+    const bool hidden =
+        before != nullptr && (!told || (is_unset(*before, Unset::Empty) && is_unset(after, Unset::Empty)));
     parts.push_back(hidden ? *before : after);
   }
   return with_elements(change.after, std::move(parts));

@@ -9,6 +9,7 @@
 #include <llvm/ADT/StringExtras.h>
 
 #include "runtime/exec/guards/generated_values.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_name.h"
 #include "runtime/plan/rename.h"
 

@@ -5,6 +5,7 @@
 
 #include "ir/program/language_traits.h"
 #include "passes/order/statement.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/rename.h"
 
 namespace pravo::runtime {

@@ -3,7 +3,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/plan/quirks.h"
 #include "runtime/exec/plan/target_checks.h"
-#include "runtime/show/change_remarks.h"
+#include "runtime/plan/equivalence.h"
 
 namespace pravo::runtime {
 
@@ -23,7 +23,7 @@ std::string doubt_about_change(const SchemaBlock& schema, const PlanOutput& of_r
     const std::string_view name = planned.key(i).view();
     const SchemaAttribute* attribute = schema.attribute(name);
     if ((attribute == nullptr || !attribute->computed_only()) &&
-        !same_but_for_unset(planned.element(i).unknown_as_null(), other.planned.element(i).unknown_as_null()))
+        !equivalent(planned.element(i).unknown_as_null(), other.planned.element(i).unknown_as_null()))
       return "the value that the update gives `" + std::string(name) + "`";
   }
   return {};
@@ -161,7 +161,7 @@ Step<> ResourcePlanner::report_doubtful_refresh(const ManagedInstance& instance,
     return Halt::Failed;
   } else if (!answer.import.empty() && doubt == ProviderDoubt::Server) {
     report(diag::ReadInDoubt);
-  } else if (!read.current.is_null() && !same_but_for_unset(read.recorded, read.current)) {
+  } else if (!read.current.is_null() && !equivalent(read.recorded, read.current)) {
     report(diag::RefreshInDoubt, answer.of_answer ? "the plan uses the state" : "the plan uses that answer");
   }
   return {};

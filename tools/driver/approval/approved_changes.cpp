@@ -4,7 +4,7 @@
 #include <map>
 
 #include "ir/program/address_syntax.h"
-#include "runtime/show/change_remarks.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/publication.h"
@@ -147,7 +147,7 @@ class ApprovalJudge {
     const Value after = member_of(sides.after, name).without_deep_marks();
     const auto is_as_created = [&] { return outliner_.matches(member_of(approved.created, name), after); };
     if (creates_object(now.action) && !is_as_created()) return false;
-    if (completes_create(now, approved)) return runtime::same_but_for_unset(before, after) || is_as_created();
+    if (completes_create(now, approved)) return runtime::equivalent(before, after) || is_as_created();
     if (now.action == Action::Create || (now.action != Action::Update && now.discards(name))) return true;
     // A failed update may have left any value.
     const bool compares_before = !now.discards(name) && (!attempt_.exists || now.action != Action::Update);
@@ -198,7 +198,7 @@ std::vector<UnapprovedChange> find_unapproved(const runtime::Plan& plan, runtime
     if (attempt.exists && change.is_deposed() && created.contains(published_address(plan, change.address))) continue;
     // A refresh gives an empty value for what was null.
     if (change.object == nullptr && change.action == Action::Update &&
-        runtime::same_but_for_unset(change.real.before, change.real.after))
+        runtime::equivalent(change.real.before, change.real.after))
       continue;
     const std::string subject = published_address(plan, change.subject());
     std::string difference = fmt::format("is `{}`, but no change of it was approved", action_text(change.action));

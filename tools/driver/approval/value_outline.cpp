@@ -9,8 +9,8 @@
 #include <unordered_map>
 
 #include "ir/base/trim.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/secret_flow.h"
-#include "runtime/show/change_remarks.h"
 #include "runtime/show/diff.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/json_members.h"
@@ -19,8 +19,8 @@ namespace pravo::driver {
 
 namespace {
 
-using runtime::is_zero_value;
-using runtime::same_but_for_unset;
+using runtime::equivalent;
+using runtime::is_unset;
 
 constexpr std::string_view kAbsentKey = "(absent)";
 
@@ -36,7 +36,7 @@ std::string unnumbered_text(const Value& scalar) {
 
 // A `dynamic` block of unknown length is planned as one such element.
 bool is_unknown_block(const Value& element) {
-  const auto says_nothing = [](const Value& part) { return part.is_unknown() || is_zero_value(part); };
+  const auto says_nothing = [](const Value& part) { return part.is_unknown() || is_unset(part); };
   return element.kind() == ValueKind::Object && std::ranges::count_if(element.elements(), &Value::is_unknown) > 1 &&
          std::ranges::all_of(element.elements(), says_nothing);
 }
@@ -58,8 +58,7 @@ struct PairOfParts {
 Value compared_member(const Value& side, const Value& other, std::string_view key) {
   const Value own = member_of(side, key);
   const Value opposite = member_of(other, key);
-  const bool needs_sign =
-      own.is_null() && other.kind() == ValueKind::Map && opposite.is_scalar() && is_zero_value(opposite);
+  const bool needs_sign = own.is_null() && other.kind() == ValueKind::Map && opposite.is_scalar() && is_unset(opposite);
   return needs_sign ? Value::string(kAbsentKey) : own;
 }
 
@@ -84,7 +83,7 @@ Value without_elements_of(const Value& set, const Value& other) {
   for (const Value& element : other.elements()) by_hash.emplace(element.hash(), &element);
   std::vector<Value> out;
   for (const Value& element : set.elements()) {
-    const auto is_it = [&](const Value& one) { return same_but_for_unset(one, element); };
+    const auto is_it = [&](const Value& one) { return equivalent(one, element); };
     const auto likely = by_hash.find(element.hash());
     if ((likely == by_hash.end() || !is_it(*likely->second)) && std::ranges::none_of(other.elements(), is_it))
       out.push_back(element);
@@ -110,14 +109,14 @@ Value Outliner::outline(const Value& value) const {
   if (value.is_null()) return {};
   if (any(value.marks()) || value.is_unknown() || trim(unnumbered_text(value)) == runtime::kWithheldText)
     return Value::boolean(true);
-  if (!value.is_compound()) return is_zero_value(value) ? value : Value::string(digest(value));
+  if (!value.is_compound()) return is_unset(value) ? value : Value::string(digest(value));
   if (value.kind() == ValueKind::Set && std::ranges::any_of(value.elements(), is_unknown_block))
     return Value::boolean(true);
   return runtime::with_loose_parts(value, [&](const Value& part) { return outline(part); });
 }
 
 void Outliner::add_diff(const std::string& path, const Value& before, const Value& after, OutlinedDiff& out) const {
-  if (same_but_for_unset(before.without_deep_marks(), after.without_deep_marks())) return;
+  if (equivalent(before, after)) return;
   const std::vector<PairOfParts> parts = paired_parts(path, before, after);
   for (const PairOfParts& part : parts) add_diff(part.path, part.before, part.after, out);
   if (!parts.empty()) return;
@@ -127,7 +126,7 @@ void Outliner::add_diff(const std::string& path, const Value& before, const Valu
 }
 
 bool Outliner::is_subset(const Value& outlines, const Value& elements) const {
-  if (allows_anything(outlines) || is_zero_value(elements)) return true;
+  if (allows_anything(outlines) || is_unset(elements)) return true;
   if (!runtime::is_sequence(outlines) || !elements.is_compound()) return false;
   // An outline with unknown parts fits several elements, so this is a bipartite matching.
   const size_t count = outlines.length();
@@ -158,7 +157,7 @@ bool Outliner::matches(const Value& outline, const Value& value) const {
     return std::ranges::all_of(keys_of_both(outline, value), [&](std::string_view key) {
       return matches(member_of(outline, key), member_of(value, key));
     });
-  if (is_zero_value(outline) || is_zero_value(value)) return is_zero_value(outline) && is_zero_value(value);
+  if (is_unset(outline) || is_unset(value)) return is_unset(outline) && is_unset(value);
   if (!value.is_compound()) return runtime::scalar_text(outline) == digest(value);
   if (!runtime::is_sequence(outline) || value.is_keyed()) return false;
   if (value.kind() != ValueKind::Set)
@@ -173,7 +172,7 @@ bool Outliner::matches(const Value& outline, const Value& value) const {
 
 bool Outliner::is_within(const OutlinedDiff& diff, const std::string& path, const Value& before, const Value& after,
                          bool compares_before) const {
-  if (same_but_for_unset(before, after)) return true;
+  if (equivalent(before, after)) return true;
   const auto found = diff.find(path);
   if (found == diff.end()) {
     const std::vector<PairOfParts> parts = paired_parts(path, before, after);

@@ -5,8 +5,8 @@
 
 #include "ir/value/with_elements.h"
 #include "runtime/exec/core/declared_block.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/secret_flow.h"
-#include "runtime/show/change_remarks.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/publication.h"
 #include "runtime/support/visible.h"
@@ -19,7 +19,7 @@ namespace {
 
 // `stored` is the JSON of `before`. It lacks the attributes that a newer provider has added.
 bool differs_where_stored(const Value& stored, const Value& before, const Value& after) {
-  if (runtime::same_but_for_unset(before, after)) return false;
+  if (runtime::equivalent(before, after)) return false;
   if (!stored.is_compound() || !before.is_compound() || before.kind() != after.kind() ||
       before.kind() == ValueKind::Map || before.length() != after.length() || stored.length() == 0 ||
       stored.is_keyed() != before.is_keyed())
@@ -91,7 +91,7 @@ class DriftJudge {
     if (argument == nullptr) return false;
     // The trace has null for a declared secret.
     return argument->is_null() ? any(change.after.find(name)->deep_marks())
-                               : counts_empty || !runtime::is_zero_value(*argument);
+                               : counts_empty || !runtime::is_unset(*argument);
   }
 
   bool is_ignored(const runtime::InstanceChange& change, std::string_view name) const {
@@ -128,7 +128,7 @@ std::optional<runtime::InstanceChange> part_of_drift(runtime::InstanceChange cha
   std::vector<Value> attributes(change.before.elements().begin(), change.before.elements().end());
   bool has_any = false;
   for (size_t i = 0; i < attributes.size(); ++i) {
-    if (runtime::same_but_for_unset(attributes[i], change.after.element(i)) || !keeps(i)) continue;
+    if (runtime::equivalent(attributes[i], change.after.element(i)) || !keeps(i)) continue;
     attributes[i] = change.after.element(i);
     has_any = true;
   }

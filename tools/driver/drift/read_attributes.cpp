@@ -1,7 +1,7 @@
 #include "tools/driver/drift/read_attributes.h"
 
 #include "runtime/exec/core/declared_block.h"
-#include "runtime/show/change_remarks.h"
+#include "runtime/plan/equivalence.h"
 
 namespace pravo::driver {
 
@@ -11,7 +11,7 @@ ReadAttributes::ReadAttributes(const runtime::Order& order, const runtime::Plan&
   for (const runtime::OutputChange& change : plan.outputs)
     for (const OutputInfo& output : order.modules.body(0).outputs)
       if (change.action != runtime::Action::NoOp && order.modules.program().text(output.name) == change.name &&
-          !runtime::same_but_for_unset(change.before, change.after))
+          !runtime::equivalent(change.before, change.after))
         slice_.add({0, output.inst});
   slice_.run([&](const passes::ValuePart& part) { return visit(part); });
 }
@@ -40,7 +40,7 @@ void ReadAttributes::add_change(const runtime::InstanceChange& change) {
     const std::string_view name = order_.modules.program().text(body.fields(arguments)[i]);
     const Value* before = change.before.find(name);
     const Value* after = change.after.find(name);
-    if (before == nullptr || after == nullptr || !runtime::same_but_for_unset(*before, *after))
+    if (before == nullptr || after == nullptr || !runtime::equivalent(*before, *after))
       slice_.add({module, body.operand(arguments, i)});
   }
 }

@@ -13,6 +13,7 @@
 #include "ir/program/language_traits.h"
 #include "ir/program/target.h"
 #include "runtime/builtin/terraform/other_states.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/rules.h"
 #include "runtime/show/audit.h"
 #include "runtime/show/change_text.h"
@@ -61,14 +62,7 @@ std::vector<ReviewLine> uncolored_lines(std::string_view colored) {
 
 // Many providers read back an empty value for an argument that was not set. Nobody changed anything then.
 bool only_emptiness_changes(const runtime::InstanceChange& change) {
-  auto normalized = [](const Value& value) {
-    return value.without_deep_marks(MarkSet::Sensitive).transform([](std::span<const PathStep>, const Value& part) {
-      const bool empty =
-          part.kind() == ValueKind::String ? part.as_string().empty() : part.is_compound() && part.length() == 0;
-      return empty ? Value::null(part.type()) : part;
-    });
-  };
-  return change.action == runtime::Action::Update && normalized(change.before).equals_raw(normalized(change.after));
+  return change.action == runtime::Action::Update && equivalent(change.before, change.after, runtime::Unset::Empty);
 }
 
 std::string listed_diff(const runtime::Plan& plan, const runtime::ListedChange& change,

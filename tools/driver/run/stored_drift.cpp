@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "runtime/show/change_remarks.h"
+#include "runtime/plan/equivalence.h"
 #include "tools/driver/run/member_rules.h"
 
 namespace pravo::driver {
@@ -16,7 +16,7 @@ std::string stored_address(const runtime::InstanceChange& change) {
 bool plans_to_change(const runtime::InstanceChange& change, const std::string& attribute) {
   if (attribute.empty() || change.before.is_null()) return attribute.empty() && change.before.is_null();
   const Value* found = change.before.find(attribute);
-  return found != nullptr && !runtime::same_but_for_unset(*found, *change.after.find(attribute));
+  return found != nullptr && !runtime::equivalent(*found, *change.after.find(attribute));
 }
 
 }  // namespace

@@ -5,28 +5,14 @@
 #include "ir/value/json_codec.h"
 #include "ir/value/with_elements.h"
 #include "passes/analysis/secret_classifier.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/plan/secret_flow.h"
-#include "runtime/show/change_remarks.h"
 #include "runtime/show/value_redactor.h"
 
 namespace pravo::runtime {
 
 namespace {
-
-bool contradicts(const Value& planned, const Value& found) {
-  if (planned.is_unknown() || (is_zero_value(planned) && is_zero_value(found))) return false;
-  if (!planned.is_compound() || planned.kind() != found.kind()) return !planned.equals_raw(found);
-  if (planned.length() != found.length()) return true;
-  const bool is_keyed = planned.is_keyed();
-  for (size_t i = 0; i < planned.length(); ++i) {
-    const auto differs = [&](const Value& other) { return contradicts(planned.element(i), other); };
-    if (is_keyed && planned.key(i) != found.key(i)) return true;
-    if (planned.kind() == ValueKind::Set ? std::ranges::all_of(found.elements(), differs) : differs(found.element(i)))
-      return true;
-  }
-  return false;
-}
 
 std::string difference_text(const Value& value, bool is_secret) {
   if (is_secret || any(value.deep_marks())) return "(sensitive value)";
@@ -81,7 +67,7 @@ std::vector<ArgumentDifference> argument_differences(const SchemaBlock& schema, 
     // An import leaves out the defaults and the timeouts, which only the provider uses.
     const bool is_local = (argument.is_null() && actual.is_null()) || name.view() == "timeouts" ||
                           (attribute != nullptr && attribute->computed_only());
-    if (!replaces && (is_local || !contradicts(wanted.without_deep_marks(), actual.without_deep_marks()))) continue;
+    if (!replaces && (is_local || fits_plan(actual, wanted))) continue;
     // An attribute that is not configured may repeat any argument, as `tags_all` does.
     const bool is_secret = any((argument.is_null() ? config : argument).deep_marks() | wanted.deep_marks() |
                                actual.deep_marks() | config.marks() | found.marks());
@@ -97,13 +83,13 @@ std::string one_time_secret(const SchemaBlock& schema, const Value& config, cons
     const Value* given = config.is_compound() ? config.find(attribute.name) : nullptr;
     const Value* read = found.is_compound() ? found.find(attribute.name) : nullptr;
     if (attribute.sensitive && attribute.computed && (given == nullptr || given->is_null()) &&
-        (read == nullptr || is_zero_value(*read)))
+        (read == nullptr || is_unset(*read)))
       return attribute.name;
     // Within nested objects, any computed secret counts.
     if (attribute.nested && !one_time_secret(attribute.nested->block, {}, {}).empty()) return attribute.name;
   }
   for (const SchemaNestedBlock& nested : schema.blocks) {
-    const bool is_used = !config.is_compound() || !is_zero_value(*config.find(nested.name));
+    const bool is_used = !config.is_compound() || !is_unset(*config.find(nested.name));
     if (is_used && !one_time_secret(nested.block, {}, {}).empty()) return nested.name;
   }
   return {};
@@ -115,7 +101,7 @@ std::string write_only_echo(const SchemaBlock& schema, const Value& config, cons
   with_schema_marks(schema, found).walk([&](std::span<const PathStep> path, const Value& part) {
     if (path.empty()) return true;
     const Value* argument = follow_path(given, path);
-    if (is_zero_value(part) || (argument != nullptr && argument->equals_raw(part.without_deep_marks()))) return false;
+    if (is_unset(part) || (argument != nullptr && argument->equals_raw(part.without_deep_marks()))) return false;
     const std::string name(path.front().name.view());
     if (any(part.marks()) || schema.attribute(name + "_wo") != nullptr) out = name;
     return out.empty();
