@@ -36,7 +36,9 @@ constexpr auto kReferenceRule =
 constexpr auto kConditionRule = rule_arguments(required("condition"));
 constexpr auto kConflictRule = rule_arguments("data", "arguments", "missing", "contents", "key");
 constexpr auto kContentsRule = rule_arguments("data", "arguments", "missing", required("contents"), "emptied_by");
-constexpr ArgumentRow kMemberRule[] = {required("targets"), required("contents")};
+constexpr ArgumentRow kManagesRule[] = {required("targets"), required("contents")};
+constexpr ArgumentRow kMemberRule[] = {required("targets"), required("contents"), {"data"},
+                                       {"arguments"},       {"missing"},          {"attribute"}};
 constexpr auto kPolicyRule = rule_arguments(required("use"));
 constexpr auto kUnusedRule = rule_arguments(required("used_by"), "key");
 
@@ -45,6 +47,7 @@ constexpr BlockRow kReferenceBlocks[] = {{"managed"}, {"import"}};
 constexpr BlockRow kConflictBlocks[] = {{"parent"}, {"import"}};
 constexpr BlockRow kWithinBlocks[] = {{"parent"}, {"managed"}};
 constexpr BlockRow kEmptyBlocks[] = {{"managed"}};
+constexpr BlockRow kMemberBlocks[] = {{"import"}};
 
 struct RuleKindRow {
   std::string_view block;
@@ -62,8 +65,8 @@ constexpr RuleKindRow kRuleKinds[] = {
     {"must_allow_destroy", Kind::MustAllowDestroy, {"a `must_allow_destroy` block", kConditionRule}},
     {"must_be_unused", Kind::MustBeUnused, {"a `must_be_unused` block", kUnusedRule}},
     {"must_be_empty", Kind::MustBeEmpty, {"a `must_be_empty` block", kContentsRule, kEmptyBlocks}},
-    {"must_be_managed", Kind::MustBeManaged, {"a `must_be_managed` block", kMemberRule}},
-    {"manages", Kind::Manages, {"a `manages` block", kMemberRule}}};
+    {"must_be_managed", Kind::MustBeManaged, {"a `must_be_managed` block", kMemberRule, kMemberBlocks}},
+    {"manages", Kind::Manages, {"a `manages` block", kManagesRule}}};
 
 constexpr ArgumentRow kNestingArguments[] = {required("contents"), {"key"}, {"arguments"}, {"shared_with"}};
 constexpr ArgumentRow kManagedArguments[] = {required("by"), {"key"}, {"prefix"}};
@@ -215,14 +218,20 @@ void read_arguments_of_kind(BlockReader& block, const Variables& variables, Pref
       rule.key = read_key(block);
       return;
     case Kind::MustBeManaged:
+      read_contents(block, variables, rule);
+      rule.attribute = block.text("attribute").value_or("");
+      if (rule.lists_members() == rule.attribute.empty())
+        block.refuse(rule.range, "`attribute` goes together with `data` or `import`");
+      return;
     case Kind::Manages:
-      rule.contents = block.expression("contents", {"value", "self"});
+      rule.contents = block.expression("contents", variables);
       return;
   }
 }
 
 Variables variables_of(const PreflightRule& rule) {
   if (rule.checks_destroy()) return {"value", "old"};
+  if (rule.is_for_drift()) return {"value", "self"};
   if (rule.kind == Kind::MustNotExist) return {"value", "new"};
   return {"value", "new", "old", "action"};
 }

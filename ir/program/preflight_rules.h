@@ -101,8 +101,11 @@ struct PreflightRule {
   std::string parent_type;
 
   PolicyUse policy_use = PolicyUse::Resource;
+  std::string attribute;  // what a report and an exclusion call the members that the rule lists
 
   bool is_for_drift() const { return kind == Kind::MustBeManaged || kind == Kind::Manages; }
+  // Its object has no attribute with the members, so `drift` asks the provider for them.
+  bool lists_members() const { return kind == Kind::MustBeManaged && (!data.empty() || !import_type.empty()); }
   bool checks_destroy() const {
     return kind == Kind::MustAllowDestroy || kind == Kind::MustBeUnused || kind == Kind::MustBeEmpty;
   }

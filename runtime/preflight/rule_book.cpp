@@ -75,7 +75,7 @@ TypeRules RuleBook::bind(const ProviderSchema* provider, std::string_view type) 
     out.location = &location->second;
   for (const PreflightRule& rule : settings_.rules)
     for (const RuleTarget& target : rule.targets) {
-      if (target.type != type || rule.is_for_drift()) continue;
+      if (target.type != type || (rule.is_for_drift() && !rule.lists_members())) continue;
       BoundRule bound{&rule, &target};
       if (provider != nullptr) {
         bound.data = provider->data_sources.find(rule.data);
@@ -84,7 +84,10 @@ TypeRules RuleBook::bind(const ProviderSchema* provider, std::string_view type) 
         if (bound.imported == nullptr && !rule.import_type.empty()) continue;
       }
       if (name != nullptr && rule.data.empty() && !rule.import_id) bound.identity = identity;
-      (rule.checks_destroy() ? out.destroy_rules : out.rules).push_back(bound);
+      (rule.checks_destroy()  ? out.destroy_rules
+       : rule.lists_members() ? out.listing_rules
+                              : out.rules)
+          .push_back(bound);
     }
   if (name != nullptr && out.unique() == nullptr && !settings_.underived.contains(type)) {
     PreflightRule& rule = derived_.emplace_back();

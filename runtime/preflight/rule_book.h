@@ -30,7 +30,8 @@ struct TypeRules {
   const LocationRule* location = nullptr;
   std::vector<BoundRule> rules;
   std::string late_errors{};               // as in PreflightSettings
-  std::vector<BoundRule> destroy_rules{};  // these are not in `rules`
+  std::vector<BoundRule> destroy_rules{};  // these two are not in `rules`
+  std::vector<BoundRule> listing_rules{};
 
   // The `must_not_exist` rule, or null.
   const BoundRule* unique() const;

@@ -122,6 +122,119 @@ manages "all-role-inline-policies" {
   contents = ["role ${value} inline"]
 }
 
+# Users and groups. They have no attributes for their members, so `drift` reads those.
+
+must_be_managed "user-keys" {
+  targets   = ["aws_iam_user.name"]
+  attribute = "access_keys"
+  data      = "aws_iam_access_keys"
+  arguments = { user = value }
+  contents  = [for key in found.access_keys : "user ${value} key ${key.access_key_id}"]
+}
+
+manages "user-key" {
+  targets  = ["aws_iam_access_key.user"]
+  contents = ["user ${value} key ${self.id}"]
+}
+
+must_be_managed "group-users" {
+  targets   = ["aws_iam_group.name"]
+  attribute = "users"
+  data      = "aws_iam_group"
+  arguments = { group_name = value }
+  contents  = [for user in found.users : "group ${value} user ${user.user_name}"]
+}
+
+manages "group-membership" {
+  targets  = ["aws_iam_group_membership.users"]
+  contents = ["group ${self.group} user ${value}"]
+}
+
+manages "user-membership" {
+  targets  = ["aws_iam_user_group_membership.groups"]
+  contents = ["group ${value} user ${self.user}"]
+}
+
+must_be_managed "user-attachments" {
+  targets   = ["aws_iam_user.name"]
+  attribute = "policy_arns"
+  contents  = [for arn in found.policy_arns[*] : "user ${value} attached ${arn}"]
+  import {
+    type = "aws_iam_user_policy_attachments_exclusive"
+    id   = value
+  }
+}
+
+manages "user-attachment" {
+  targets  = ["aws_iam_policy_attachment.users", "aws_iam_user_policy_attachment.user"]
+  contents = ["user ${value} attached ${self.policy_arn}"]
+}
+
+manages "all-user-attachments" {
+  targets  = ["aws_iam_user_policy_attachments_exclusive.user_name"]
+  contents = ["user ${value} attached"]
+}
+
+must_be_managed "user-inline-policies" {
+  targets   = ["aws_iam_user.name"]
+  attribute = "policy_names"
+  contents  = [for name in found.policy_names[*] : "user ${value} inline ${name}"]
+  import {
+    type = "aws_iam_user_policies_exclusive"
+    id   = value
+  }
+}
+
+manages "user-inline-policy" {
+  targets  = ["aws_iam_user_policy.name"]
+  contents = ["user ${self.user} inline ${value}"]
+}
+
+manages "all-user-inline-policies" {
+  targets  = ["aws_iam_user_policies_exclusive.user_name"]
+  contents = ["user ${value} inline"]
+}
+
+must_be_managed "group-attachments" {
+  targets   = ["aws_iam_group.name"]
+  attribute = "policy_arns"
+  contents  = [for arn in found.policy_arns[*] : "group ${value} attached ${arn}"]
+  import {
+    type = "aws_iam_group_policy_attachments_exclusive"
+    id   = value
+  }
+}
+
+manages "group-attachment" {
+  targets  = ["aws_iam_policy_attachment.groups", "aws_iam_group_policy_attachment.group"]
+  contents = ["group ${value} attached ${self.policy_arn}"]
+}
+
+manages "all-group-attachments" {
+  targets  = ["aws_iam_group_policy_attachments_exclusive.group_name"]
+  contents = ["group ${value} attached"]
+}
+
+must_be_managed "group-inline-policies" {
+  targets   = ["aws_iam_group.name"]
+  attribute = "policy_names"
+  contents  = [for name in found.policy_names[*] : "group ${value} inline ${name}"]
+  import {
+    type = "aws_iam_group_policies_exclusive"
+    id   = value
+  }
+}
+
+manages "group-inline-policy" {
+  targets  = ["aws_iam_group_policy.name"]
+  contents = ["group ${self.group} inline ${value}"]
+}
+
+manages "all-group-inline-policies" {
+  targets  = ["aws_iam_group_policies_exclusive.group_name"]
+  contents = ["group ${value} inline"]
+}
+
 # Policies of resources. Some types start with a default policy, so another document is another member.
 
 must_be_managed "resource-policies" {
@@ -155,7 +268,60 @@ must_be_managed "bucket-public-grants" {
   contents = [for permission in value.permissions : "${self.id} grant ${value.uri} ${permission}" if value.type == "Group"]
 }
 
+# The provider plans no change if a canned ACL gains a grant.
 manages "bucket-grants" {
   targets  = ["aws_s3_bucket_acl.bucket"]
-  contents = ["${value} grant"]
+  contents = self.acl == "private" ? [] : ["${value} grant"]
+}
+
+# What copies, publishes or expires the objects of a bucket. Each of these resources manages the whole attribute.
+
+must_be_managed "bucket-cors" {
+  targets  = ["aws_s3_bucket.cors_rule"]
+  contents = ["${self.id} cors ${sha256(jsonencode(value))}"]
+}
+
+manages "bucket-cors-configuration" {
+  targets  = ["aws_s3_bucket_cors_configuration.bucket"]
+  contents = ["${value} cors"]
+}
+
+must_be_managed "bucket-lifecycle" {
+  targets  = ["aws_s3_bucket.lifecycle_rule"]
+  contents = ["${self.id} lifecycle ${sha256(jsonencode(value))}"]
+}
+
+manages "bucket-lifecycle-configuration" {
+  targets  = ["aws_s3_bucket_lifecycle_configuration.bucket"]
+  contents = ["${value} lifecycle"]
+}
+
+must_be_managed "bucket-logging" {
+  targets  = ["aws_s3_bucket.logging"]
+  contents = ["${self.id} logging ${sha256(jsonencode(value))}"]
+}
+
+manages "bucket-logging-configuration" {
+  targets  = ["aws_s3_bucket_logging.bucket"]
+  contents = ["${value} logging"]
+}
+
+must_be_managed "bucket-replication" {
+  targets  = ["aws_s3_bucket.replication_configuration"]
+  contents = ["${self.id} replication ${sha256(jsonencode(value))}"]
+}
+
+manages "bucket-replication-configuration" {
+  targets  = ["aws_s3_bucket_replication_configuration.bucket"]
+  contents = ["${value} replication"]
+}
+
+must_be_managed "bucket-website" {
+  targets  = ["aws_s3_bucket.website"]
+  contents = ["${self.id} website ${sha256(jsonencode(value))}"]
+}
+
+manages "bucket-website-configuration" {
+  targets  = ["aws_s3_bucket_website_configuration.bucket"]
+  contents = ["${value} website"]
 }

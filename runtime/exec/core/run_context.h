@@ -26,6 +26,10 @@ namespace pravo::passes {
 struct SecretSources;
 }  // namespace pravo::passes
 
+namespace pravo::preflight {
+class MemberListing;
+}
+
 namespace pravo::runtime {
 
 // A root input variable that has a value from outside: files, environment, command line.
@@ -121,10 +125,11 @@ struct PlanOptions {
   // Gives the result to use in place of what a data source has read; may be empty.
   std::function<Value(const InstanceAddress&, const Value&)> replay;
   bool allows_deferral = false;
-  bool withholds_reads = false;       // from a provider whose configuration waits for a planned change
-  UpstreamRoots* upstream = nullptr;  // in a plan of several roots, which is never applied
-  bool traces_secrets = false;        // for Plan::secret_flow
-  bool records_secrets = false;       // the same, for a plan that is only applied: it needs no flow without a source
+  bool withholds_reads = false;                 // from a provider whose configuration waits for a planned change
+  UpstreamRoots* upstream = nullptr;            // in a plan of several roots, which is never applied
+  preflight::MemberListing* listing = nullptr;  // takes the place of the pre-flight checks
+  bool traces_secrets = false;                  // for Plan::secret_flow
+  bool records_secrets = false;  // the same, for a plan that is only applied: it needs no flow without a source
 
   bool allows_destroy(InstanceAddress address) const {
     if (const std::string path(superseded_path(address.resource.name)); !path.empty()) address.resource.name = path;

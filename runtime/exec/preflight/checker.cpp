@@ -62,6 +62,13 @@ void Checker::check(Inspection& inspection, const BoundRule& rule) {
   }
 }
 
+void Checker::list_members(Inspection& inspection, const BoundRule& rule, MemberListing& listing) {
+  if (!listing.wants(*inspection.change, *rule.rule)) return;
+  for (TargetValue& target : target_values(inspection.subject.planned, *rule.target))
+    read_contents({inspection, rule, std::move(target)},
+                  [&](const std::vector<std::string>& names) { listing.add(*inspection.change, *rule.rule, names); });
+}
+
 void Checker::check_value(const Case& c) {
   Scope scope(c.inspection.subject, c.target.value);
   const bool takes_unknown = c.rule->kind == Kind::MustBePolicy;

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "runtime/exec/preflight/member_listing.h"
 #include "runtime/exec/preflight/plan_effects.h"
 #include "runtime/exec/preflight/related_objects.h"
 #include "runtime/exec/preflight/request_queue.h"
@@ -51,6 +52,7 @@ class Checker {
   const TypeRules& rules_of(const runtime::InstanceChange& change);
   // Decides what needs no request and queues the rest. The inspection must stay where it is until all is answered.
   void check(Inspection& inspection, const BoundRule& rule);
+  void list_members(Inspection& inspection, const BoundRule& rule, MemberListing& listing);
   // Or actions. Either may remove what stands in the way of a destroy.
   bool runs_provisioners();
   // In a plan of several roots: what other roots will have done before this one is applied.

@@ -28,13 +28,13 @@ bool is_safe_to_create_twice(std::string_view provider) {
 }
 
 // One warning for each reason.
-void report_unchecked(const std::vector<PreflightResult>& results, Diagnostics& diags) {
+void report_unchecked(auto row, const std::vector<PreflightResult>& results, Diagnostics& diags) {
   std::map<std::string_view, std::set<std::string_view>> by_reason;
   for (const PreflightResult& result : results)
     if (result.status == PreflightStatus::NotChecked) by_reason[result.message].insert(result.address);
   for (const auto& [reason, addresses] : by_reason) {
     const size_t others = addresses.size() - 1;
-    diags.emit({}, diag::PreflightNotChecked,
+    diags.emit({}, row,
                others == 0 ? fmt::format("`{}` was", *addresses.begin())
                            : fmt::format("`{}` and {} other resource{} were", *addresses.begin(), others,
                                          others == 1 ? "" : "s"),
@@ -53,7 +53,7 @@ void take_verdicts(Inspection& inspection, std::vector<PreflightResult>& results
 }  // namespace
 
 PlanPhase::PlanPhase(const WalkParts& walk, runtime::ProviderLifetimes& providers, const runtime::PlanOptions& options)
-    : walk_(walk), providers_(providers), upstream_(options.upstream) {
+    : walk_(walk), providers_(providers), upstream_(options.upstream), listing_(options.listing) {
   if (mode_of(options.kind) != runtime::PlanMode::RefreshOnly && !options.generate_config && is_turned_on(walk.context))
     checker_.emplace(walk, false, options.refresh);
 }
@@ -63,14 +63,14 @@ void PlanPhase::provider_configured(const std::string& name, const Value& config
   if (!checker_) return;
   // The walk keeps the providers of the state until it has found the destroys, so this holds them little longer.
   const passes::ConfigIndex index = walk_.context.order->configs.find(name);
-  if (config.is_wholly_known() && has_destroy_rules(walk_.context.order->configs.block_of(index)) &&
+  if (config.is_wholly_known() && has_rules_for_old(walk_.context.order->configs.block_of(index)) &&
       held_.insert(index).second)
     providers_.hold({index, false});
 }
 
 void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config,
                     const runtime::ValuePlace& place) {
-  if (walk_.plan.mode == runtime::PlanMode::Destroy) return;
+  if (walk_.plan.mode == runtime::PlanMode::Destroy || listing_ != nullptr) return;
   if (!checker_ || change.action == runtime::Action::NoOp || !change.after.is_compound()) return;
   passes::Order& order = *walk_.context.order;
   const ResourceInfo& info = order.graph.info(node);
@@ -89,12 +89,12 @@ void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex nod
                                                   known ? &providers_.running({index, false}) : nullptr, index});
 }
 
-bool PlanPhase::has_destroy_rules(passes::ConfigIndex config) {
-  if (with_destroy_rules_) return with_destroy_rules_->contains(config);
-  std::set<passes::ConfigIndex>& configs = with_destroy_rules_.emplace();
+bool PlanPhase::has_rules_for_old(passes::ConfigIndex config) {
+  if (with_rules_for_old_) return with_rules_for_old_->contains(config);
+  std::set<passes::ConfigIndex>& configs = with_rules_for_old_.emplace();
   std::set<std::string_view> types;
   for (const PreflightRule& rule : walk_.context.preflight->rules)
-    if (rule.checks_destroy())
+    if (listing_ != nullptr ? rule.lists_members() : rule.checks_destroy())
       for (const RuleTarget& target : rule.targets) types.insert(target.type);
   walk_.plan.prior.for_each([&](const runtime::StateResource& resource) {
     if (types.contains(resource.address.type)) configs.insert(walk_.context.order->configs.find(resource.provider));
@@ -102,19 +102,19 @@ bool PlanPhase::has_destroy_rules(passes::ConfigIndex config) {
   return configs.contains(config);
 }
 
-void PlanPhase::add_destroys() {
-  if (!with_destroy_rules_ || with_destroy_rules_->empty()) return;
+void PlanPhase::add_old_objects() {
+  if (!with_rules_for_old_ || with_rules_for_old_->empty()) return;
   passes::Order& order = *walk_.context.order;
   for (const runtime::InstanceChange& change : walk_.plan.changes) {
-    if (!is_destroy(change.action) || !change.before.is_compound()) continue;
+    if ((listing_ == nullptr && !is_destroy(change.action)) || !change.before.is_compound()) continue;
     const TypeRules& rules = checker_->rules_of(change);
-    if (rules.destroy_rules.empty()) continue;
+    if ((listing_ != nullptr ? rules.listing_rules : rules.destroy_rules).empty()) continue;
     const passes::ConfigIndex config = order.configs.instance(order.configs.find(change.provider), change.provider_key);
-    destroys_.push_back({&change, order.graph.find(change.address.resource.static_text()),
-                         destroyed_subject(rules, change),
-                         held_.contains(config) ? &providers_.running({config, false}) : nullptr, config});
+    old_objects_.push_back({&change, order.graph.find(change.address.resource.static_text()),
+                            destroyed_subject(rules, change),
+                            held_.contains(config) ? &providers_.running({config, false}) : nullptr, config});
   }
-  std::ranges::sort(destroys_, {},
+  std::ranges::sort(old_objects_, {},
                     [](const Inspection& one) { return std::tie(one.change->address, one.change->deposed); });
 }
 
@@ -125,16 +125,25 @@ void PlanPhase::check_all(runtime::PreflightResults& out) {
       found->second.change = &change;
   for (auto& [address, inspection] : inspections_)
     for (const BoundRule& rule : inspection.subject.rules->rules) checker_->check(inspection, rule);
-  for (Inspection& inspection : destroys_)
-    for (const BoundRule& rule : inspection.subject.rules->destroy_rules) checker_->check(inspection, rule);
+  for (Inspection& inspection : old_objects_) {
+    if (listing_ != nullptr)
+      for (const BoundRule& rule : inspection.subject.rules->listing_rules)
+        checker_->list_members(inspection, rule, *listing_);
+    else
+      for (const BoundRule& rule : inspection.subject.rules->destroy_rules) checker_->check(inspection, rule);
+  }
   RequestQueue& requests = checker_->requests();
   if (requests.size() > 0 && walk_.context.observer != nullptr)
     walk_.context.observer->preflight_started(requests.size());
   requests.start();
   walk_.scheduler.run();
   for (auto& [address, inspection] : inspections_) take_verdicts(inspection, out.checks, walk_.diags);
-  for (Inspection& inspection : destroys_) take_verdicts(inspection, out.checks, walk_.diags);
-  if (!walk_.context.stopping()) report_unchecked(out.checks, walk_.diags);
+  for (Inspection& inspection : old_objects_) take_verdicts(inspection, out.checks, walk_.diags);
+  if (walk_.context.stopping()) return;
+  if (listing_ != nullptr)
+    report_unchecked(diag::MembersNotListed, out.checks, walk_.diags);
+  else
+    report_unchecked(diag::PreflightNotChecked, out.checks, walk_.diags);
 }
 
 void PlanPhase::count_uncovered(runtime::PreflightResults& out) const {
@@ -149,8 +158,8 @@ runtime::PreflightResults PlanPhase::finish(bool complete) {
   runtime::PreflightResults out;
   if (!checker_) return out;
   out.mode = walk_.context.preflight->mode;
-  if (complete) add_destroys();
-  if (complete && (!inspections_.empty() || !destroys_.empty())) check_all(out);
+  if (complete) add_old_objects();
+  if (complete && (!inspections_.empty() || !old_objects_.empty())) check_all(out);
   if (complete) count_uncovered(out);
   if (held_.empty()) return out;
   for (const passes::ConfigIndex index : held_) providers_.release({index, false});
@@ -217,7 +226,7 @@ runtime::PlannedName ApplyPhase::name_of(const runtime::InstanceChange& change, 
 }
 
 void ApplyPhase::finish() {
-  if (!walk_.context.stopping()) report_unchecked(results_, walk_.diags);
+  if (!walk_.context.stopping()) report_unchecked(diag::PreflightNotChecked, results_, walk_.diags);
 }
 
 }  // namespace pravo::preflight

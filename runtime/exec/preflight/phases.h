@@ -30,21 +30,23 @@ class PlanPhase {
   runtime::PreflightResults finish(bool complete);
 
  private:
-  bool has_destroy_rules(passes::ConfigIndex config);
-  void add_destroys();
+  // These two are about the objects that are destroyed or, for a listing, about all that exist.
+  bool has_rules_for_old(passes::ConfigIndex config);
+  void add_old_objects();
   void check_all(runtime::PreflightResults& out);
   void count_uncovered(runtime::PreflightResults& out) const;
 
   WalkParts walk_;
   runtime::ProviderLifetimes& providers_;
   const runtime::UpstreamRoots* upstream_;
+  MemberListing* listing_;
   std::optional<Checker> checker_;
   std::set<std::string> unknown_providers_;
   std::set<std::string> remote_providers_;  // whose creates make an object that can be in the way of another
   std::set<passes::ConfigIndex> held_;
   std::map<InstanceAddress, Inspection> inspections_;
-  std::optional<std::set<passes::ConfigIndex>> with_destroy_rules_;
-  std::vector<Inspection> destroys_;
+  std::optional<std::set<passes::ConfigIndex>> with_rules_for_old_;
+  std::vector<Inspection> old_objects_;
 };
 
 class ApplyPhase {

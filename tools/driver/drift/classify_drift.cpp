@@ -138,24 +138,32 @@ std::optional<runtime::InstanceChange> part_of_drift(runtime::InstanceChange cha
 
 // The state no longer has the former value, so there is no diff.
 ReviewChange stored_drift_row(const runtime::Plan& plan, const InstanceAddress& address, const std::string& attribute) {
+  return drift_row(plan, address, attribute, "  # an apply has stored this outside change, but has not undone it");
+}
+
+}  // namespace
+
+ReviewChange drift_row(const runtime::Plan& plan, const InstanceAddress& address, const std::string& attribute,
+                       std::string line) {
   ReviewChange row;
   row.kind = runtime::RowKind::Drift;
   row.address = runtime::without_keys(runtime::visible_line(address.to_string()), plan.review.redactions.keys);
   row.is_gone = attribute.empty();
   row.attributes = runtime::visible_line(attribute);
   if (!row.is_gone) row.drifted = {row.attributes};
-  row.diff = {{.text = "  # an apply has stored this outside change, but has not undone it"}};
+  row.diff = {{.text = std::move(line)}};
   return row;
 }
 
-}  // namespace
-
-void add_drift_row(std::vector<ReviewChange>& rows, ReviewChange row) {
+void add_drift_row(std::vector<ReviewChange>& rows, ReviewChange row, bool adds_lines) {
   const auto same = std::ranges::find(rows, row.address, &ReviewChange::address);
   if (same == rows.end()) return rows.push_back(std::move(row));
-  if (row.is_gone || std::ranges::count(same->drifted, row.drifted.front()) > 0) return;
-  same->attributes += ", " + row.attributes;
-  same->drifted.push_back(row.drifted.front());
+  const bool is_new = !row.is_gone && std::ranges::count(same->drifted, row.drifted.front()) == 0;
+  if (!is_new && !adds_lines) return;
+  if (is_new) {
+    same->attributes += ", " + row.attributes;
+    same->drifted.push_back(row.drifted.front());
+  }
   same->diff.insert(same->diff.end(), row.diff.begin(), row.diff.end());
 }
 

@@ -13,6 +13,7 @@ namespace pravo::driver {
 struct GainedMembers {
   std::vector<Member> members;
   ReviewChange row;
+  bool is_listed = false;  // it may have been there at the last apply, so it is no change if it is managed
 };
 
 struct ClassifiedDrift {
@@ -36,7 +37,10 @@ ClassifiedDrift classify_drift(const runtime::Plan& plan, const runtime::Order& 
 // Whether an exclusion covers the attribute or, if that is empty, the whole object.
 bool is_excluded_from_drift(const DriftContext& context, const runtime::InstanceChange& change,
                             std::string_view attribute);
-// Joins it with the row of the same object, if there is one.
-void add_drift_row(std::vector<ReviewChange>& rows, ReviewChange row);
+// Of one attribute or, if that is empty, of a deleted object.
+ReviewChange drift_row(const runtime::Plan& plan, const InstanceAddress& address, const std::string& attribute,
+                       std::string line);
+// Joins it with the row of the same object, if there is one. Without `adds_lines`, an attribute gets one diff.
+void add_drift_row(std::vector<ReviewChange>& rows, ReviewChange row, bool adds_lines = false);
 
 }  // namespace pravo::driver

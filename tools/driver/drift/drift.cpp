@@ -5,11 +5,13 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/preflight.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/work_tree.h"
+#include "tools/driver/drift/listed_members.h"
 #include "tools/driver/run/plan_request.h"
 #include "tools/driver/run/plan_review.h"
 
@@ -39,11 +41,15 @@ class DriftReader : public RunListener {
     out_.managed = rules.managed_in(*state);
     exclusions.insert(exclusions.end(), rules.exclusions().begin(), rules.exclusions().end());
     const bool has_own_files = !run->state().is_remote() && runtime::lies_in(run->state().read_path(), directory);
+    const DriftContext context{*state, rules, out_.managed, std::move(exclusions), directory, has_own_files};
+    ListedMembers listed(context);
+    options->listing = &listed;
+    run->use_rules(rules.settings());
     runtime::PlanResult result = run->plan(*options, state->clone());
     plan_ = std::move(result.plan);
     if (!plan_) return false;
-    const DriftContext context{*state, rules, out_.managed, std::move(exclusions), directory, has_own_files};
     static_cast<ClassifiedDrift&>(out_) = classify_drift(*plan_, *run->context().order, run->schemas(), context);
+    std::ranges::move(listed.gained(*plan_), std::back_inserter(out_.gained));
     if (const size_t unread = count_objects(); unread > 0 && result.ok)
       out_.errors.push_back(
           fmt::format("{} of its objects wait for an unapplied change, and were not compared", unread));
@@ -91,7 +97,7 @@ class DriftReader : public RunListener {
     // Other warnings are about the plan, which nobody sees.
     Diagnostics errors;
     for (const Diagnostic& d : reported.all()) {
-      if (d.severity == Severity::Error) errors.add(d);
+      if (d.severity == Severity::Error || d.kind == diag::MembersNotListed.kind) errors.add(d);
       if (d.kind == diag::RefreshIgnored.kind || d.kind == diag::RefreshInDoubt.kind) doubted_.insert(d.address);
     }
     errors = published_diagnostics(compilation, errors, plan_.get());
@@ -138,7 +144,10 @@ void judge_gained_members(std::vector<RootDrift>& roots, const RunSettings& sett
     add_members_of_other_roots(roots, settings, process, managed);
   for (RootDrift& root : roots)
     for (const GainedMembers& gained : root.gained)
-      add_drift_row(is_managed(gained) ? root.others : root.drift, gained.row);
+      if (!is_managed(gained))
+        add_drift_row(root.drift, gained.row, gained.is_listed);
+      else if (!gained.is_listed)
+        add_drift_row(root.others, gained.row);
 }
 
 }  // namespace
@@ -148,6 +157,7 @@ std::vector<RootDrift> find_drift(const std::vector<affected::AffectedRoot>& roo
   settings.lock = false;
   settings.incremental = settings.strict = false;
   settings.preflight = PreflightMode::Off;
+  settings.lazy_ephemeral = true;
   std::vector<RootDrift> out(roots.size());
   RootRuns runs(host);
   std::atomic<size_t> next = 0;

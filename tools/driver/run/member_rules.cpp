@@ -14,15 +14,6 @@ namespace pravo::driver {
 
 namespace {
 
-// From its ARN. Empty for other clouds, and for a bucket, whose name is global.
-std::string account_of_object(const Value& object) {
-  const Value* arn = object.kind() == ValueKind::Object ? object.find("arn") : nullptr;
-  const std::string text = arn == nullptr ? "" : runtime::scalar_text(*arn);
-  llvm::SmallVector<llvm::StringRef, 6> fields;
-  llvm::StringRef(text).split(fields, ':', 5);
-  return fields.size() == 6 && fields[4] != "aws" ? fields[4].str() : "";
-}
-
 Value value_of_object(const runtime::InstanceObject& object) {
   return object.value ? *object.value : runtime::json_document(object.attributes_json);
 }
@@ -40,6 +31,14 @@ std::set<std::string> accounts_of_provider(const runtime::State& state, const st
 }
 
 }  // namespace
+
+std::string account_of_object(const Value& object) {
+  const Value* arn = object.kind() == ValueKind::Object ? object.find("arn") : nullptr;
+  const std::string text = arn == nullptr ? "" : runtime::scalar_text(*arn);
+  llvm::SmallVector<llvm::StringRef, 6> fields;
+  llvm::StringRef(text).split(fields, ':', 5);
+  return fields.size() == 6 && fields[4] != "aws" ? fields[4].str() : "";
+}
 
 std::string Member::digest() const {
   constexpr size_t kDigits = 16;
@@ -68,6 +67,7 @@ MemberRules::MemberRules(const std::string& directory, const runtime::State& sta
   settings_ =
       settings::load_preflight_settings(sources_, file, types, settings::CataloguePart::Members, names_, diags_);
   if (diags_.has_errors()) settings_ = {};
+  settings_.mode = PreflightMode::Warn;
 }
 
 std::string MemberRules::error() const {
@@ -84,7 +84,7 @@ std::vector<Member> MemberRules::evaluate(PreflightRule::Kind kind, const std::s
   std::vector<Member> out;
   for (const PreflightRule& rule : settings_.rules)
     for (const RuleTarget& target : rule.targets) {
-      if (rule.kind != kind || target.type != type) continue;
+      if (rule.kind != kind || target.type != type || rule.lists_members()) continue;
       const preflight::Subject subject{nullptr, object()};
       for (const preflight::TargetValue& one : preflight::target_values(subject.planned, target)) {
         preflight::Scope scope(subject, one.value);

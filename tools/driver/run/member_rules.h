@@ -23,6 +23,9 @@ struct Member {
   std::string digest() const;
 };
 
+// From its ARN. Empty for other clouds, and for a bucket, whose name is global.
+std::string account_of_object(const Value& object);
+
 struct ManagedMembers {
   // By name, the accounts in which it is managed. An empty one may be any.
   std::map<std::string, std::set<std::string>, std::less<>> accounts;
@@ -41,6 +44,8 @@ class MemberRules {
   std::vector<Member> gained(const std::string& type, const Value& recorded, const Value& found,
                              const runtime::StoredDrift& stored) const;
   ManagedMembers managed_in(const runtime::State& state) const;
+  // For a plan that lists members.
+  const PreflightSettings& settings() const { return settings_; }
   const std::vector<std::string>& exclusions() const { return settings_.excluded_drift; }
   // The first one in `pravoc.hcl`, with its line; empty if there is none.
   std::string error() const;

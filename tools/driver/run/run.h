@@ -115,6 +115,8 @@ class Run {
   bool plan_exposes_state() const { return encryption_.state && !encryption_.plan; }
   const AddressSyntax& addresses() const { return *context_->program.addresses; }
   const runtime::RunContext& context() const { return *context_; }
+  // In place of those of the root. They must outlive the plans.
+  void use_rules(const PreflightSettings& rules) { context_->preflight = &rules; }
   runtime::RegistrySchemas& schemas() { return *schemas_; }
   runtime::StateManager& state() { return *state_; }
 

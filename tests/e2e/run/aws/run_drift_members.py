@@ -16,7 +16,9 @@ IN_VPC = "vpc_id = aws_vpc.a.id"
 PARENTS = {
     "vpc": ['cidr_block = "10.0.0.0/16"'], "internet_gateway": [IN_VPC], "security_group": [IN_VPC],
     "network_acl": [IN_VPC], "route_table": [IN_VPC], "iam_role": ['assume_role_policy = "{}"'], "iam_policy": [POLICY],
-    "s3_bucket": [], "sns_topic": [], "secretsmanager_secret": [], "kms_key": []}
+    "s3_bucket": [], "sns_topic": [], "secretsmanager_secret": [], "kms_key": [], "iam_user": ['name = "ci"'],
+    "iam_group": ['name = "admins"']}
+BUCKET = "bucket = local.id.s3_bucket"
 GROUP = "security_group_id = local.id.security_group"
 MEMBERS = [
     ("security_group_rule", GROUP, 'type = "ingress"', 'protocol = "6"', "from_port = 22", "to_port = 22",
@@ -32,14 +34,25 @@ MEMBERS = [
      "gateway_id = local.id.internet_gateway"),
     ("iam_role_policy_attachment", "role = local.id.iam_role", "policy_arn = local.id.iam_policy"),
     ("iam_role_policy", "role = local.id.iam_role", POLICY),
-    ("s3_bucket_policy", "bucket = local.id.s3_bucket", PUBLIC),
-    ("s3_bucket_acl", "bucket = local.id.s3_bucket", 'acl = "public-read"'),
+    *[(f"iam_{kind}_policy{suffix}", f"{kind} = local.id.iam_{kind}", line) for kind in ("user", "group")
+      for suffix, line in (("", POLICY), ("_attachment", "policy_arn = local.id.iam_policy"))],
+    ("iam_access_key", "user = local.id.iam_user"),
+    ("iam_user_group_membership", "user = local.id.iam_user", "groups = [local.id.iam_group]"),
+    ("s3_bucket_policy", BUCKET, PUBLIC),
+    ("s3_bucket_acl", BUCKET, 'acl = "public-read"'),
+    ("s3_bucket_cors_configuration", BUCKET,
+     block("cors_rule", 'allowed_methods = ["GET"]', 'allowed_origins = ["*"]')),
+    ("s3_bucket_website_configuration", BUCKET, block("index_document", 'suffix = "index.html"')),
     ("sns_topic_policy", "arn = local.id.sns_topic", PUBLIC),
     ("secretsmanager_secret_policy", "secret_arn = local.id.secretsmanager_secret", PUBLIC),
     ("kms_key_policy", "key_id = local.id.kms_key", PUBLIC)]
 GAINED = {"security_group": ["egress", "ingress"], "network_acl": ["egress", "ingress"], "route_table": ["route"],
-          "iam_role": ["inline_policy", "managed_policy_arns"], "s3_bucket": ["grant", "policy"],
+          "iam_role": ["inline_policy", "managed_policy_arns"],
+          "s3_bucket": ["cors_rule", "grant", "policy", "website"],
           "sns_topic": ["policy"], "secretsmanager_secret": ["policy"], "kms_key": ["policy"]}
+LISTED = {"iam_user": ["access_keys", "policy_arns", "policy_names"],
+          "iam_group": ["policy_arns", "policy_names", "users"]}
+GAINED |= LISTED
 
 
 class Members(interrupted_network.OnSlowNetwork):
@@ -74,9 +87,27 @@ class Members(interrupted_network.OnSlowNetwork):
         self.assertEqual(self.found(code=2), GAINED)
         self.write("pravoc.hcl", block("drift", 'exclude = ["aws_s3_bucket.a.grant"]'))
         self.assertEqual(self.found(*(f"-exclude=aws_{name}.a" for name in GAINED if name != "s3_bucket"), code=2),
-                         {"s3_bucket": ["policy"]})
+                         {"s3_bucket": ["cors_rule", "policy", "website"]})
         self.apply("-refresh-only")
+        self.assertEqual(self.found(code=2), LISTED)
+        self.says("drift", "+ users: ci", code=2)
+        self.assertEqual(self.found(*(f"-exclude=aws_{name}.a.{attribute}" for name in LISTED
+                                      for attribute in LISTED[name]), code=0), {})
+
+    def test_a_private_bucket_becomes_public(self):
+        self.start(block('resource "aws_s3_bucket" "a"', 'bucket = "kept-private"') +
+                   block('resource "aws_s3_bucket_acl" "a"', "bucket = aws_s3_bucket.a.id", 'acl = "private"'))
+        self.apply()
         self.assertEqual(self.found(code=0), {})
+        self.client("s3").put_bucket_acl(Bucket="kept-private", ACL="public-read")
+        self.assertEqual(self.found(code=2), {"s3_bucket": ["grant"]})
+
+    def test_members_that_cannot_be_listed_are_a_warning(self):
+        self.start(block('resource "aws_iam_user" "a"', 'name = "unlisted"'))
+        self.apply()
+        self.write("pravoc.hcl", block("preflight", 'timeout = "1ms"'))
+        self.says("drift", "`aws_iam_user.a` was not checked", "[members-not-listed]", "drift in 0 of 1")
+        self.assertNotIn("[members-not-listed]", self.says("drift -exclude=aws_iam_user.a"))
 
     def test_an_attribute_that_an_older_provider_did_not_store(self):
         self.start('resource "aws_cloudwatch_log_group" "a" {}\noutput "o" { value = aws_cloudwatch_log_group.a }')

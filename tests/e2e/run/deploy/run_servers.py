@@ -92,6 +92,17 @@ class WithVault(Roots):
         self.write("app/main.tf", secret("${local.up}"))
         self.says("apply -auto-approve -strict ./...", "app: Applied: 1 added")
 
+    def test_drift_does_not_open_what_only_a_write_only_argument_needs(self):
+        server = self.start(".")
+        server.call("POST", "secret/data/source", {"data": {"password": "hunter2-hunter2"}})
+        self.write(block('ephemeral "vault_kv_secret_v2" "a"', 'mount = "secret"', 'name = "source"') + block(
+            'resource "vault_kv_secret_v2" "a"', 'mount = "secret"', 'name = "copy"', "data_json_wo_version = 1",
+            "data_json_wo = ephemeral.vault_kv_secret_v2.a.data_json"))
+        self.apply()
+        server.call("DELETE", "secret/metadata/source")
+        self.pravoc("plan", code=1)
+        self.says("drift", "drift in 0 of 1")
+
     def test_drift_that_a_failed_apply_has_stored(self):
         server = self.start(".")
         self.write(POLICY.replace("}", "depends_on = [terraform_data.a]\n}") +
