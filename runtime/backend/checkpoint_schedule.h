@@ -28,7 +28,7 @@ class CheckpointSchedule {
 
   void hurry() { is_urgent_ = has_results_; }
   // Only the state can tell another machine of the last result. Such results share a write after a short pause, since
-  // Cloud Storage allows one change of an object a second.
+  // the uploads would otherwise grow with the square of the state.
   void expedite() { is_expedited_ = true; }
   bool is_expedited() const { return is_expedited_; }
 

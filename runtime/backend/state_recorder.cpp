@@ -22,6 +22,7 @@ void StateRecorder::finish(const std::string& summary) {
 
 void StateRecorder::finish_deployment() {
   state_.applies.deployment.is_finished = changed_ = true;
+  state_.applies.deployment.key.clear();
   state_.clear_deployment_marks();
 }
 

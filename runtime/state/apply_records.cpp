@@ -27,6 +27,7 @@ std::string format_apply_records(const ApplyRecords& records) {
   JsonMembers out;
   out.optional_text("deployment", records.deployment.id);
   out.flag("finished", records.deployment.is_finished);
+  out.optional_text("key", records.deployment.key);
   if (!objects.empty()) out.raw("drift", objects.object());
   return out.empty() ? "" : out.object();
 }
@@ -39,6 +40,8 @@ ApplyRecords parse_apply_records(std::string_view text) {
       out.deployment.id = read_text(reader);
     else if (key == "finished")
       out.deployment.is_finished = read_flag(reader);
+    else if (key == "key")
+      out.deployment.key = read_text(reader);
     else if (key == "drift")
       read_members(reader,
                    [&](std::string_view address) { read_stored_drift(reader, out.drift[std::string(address)]); });

@@ -12,6 +12,7 @@ namespace pravo::runtime {
 struct DeploymentRecord {
   std::string id;  // empty: there is none
   bool is_finished = false;
+  std::string key{};  // until it is finished: the key of the state that it was planned on, for a later attempt
 
   bool operator==(const DeploymentRecord&) const = default;
 };

@@ -5,11 +5,11 @@
 
 #include <llvm/ADT/StringRef.h>
 
+#include "ir/base/encoding.h"
 #include "ir/base/trim.h"
 #include "ir/value/convert.h"
-#include "ir/value/json_codec.h"
+#include "runtime/encryption/aes_gcm.h"
 #include "runtime/plan/value_text.h"
-#include "runtime/show/diff.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/approval/checksums.h"
@@ -70,13 +70,18 @@ Value with_approved_parts(const Value& present, const Value& approved) {
   return joined.ok() ? *joined : present;
 }
 
-// Null if the state has no result of this type.
-Value recorded_result(const RecordedReads& recorded, const InstanceAddress& address, const Value& present) {
-  const auto found = recorded.find(address.to_string());
-  if (found == recorded.end()) return {};
-  if (found->second.value) return found->second.value->without_deep_marks();
-  const Result<Value> decoded = decode_known_attributes(found->second.attributes_json, present.type());
-  return decoded.ok() ? *decoded : Value();
+std::string sealing_key(const std::string& salt, const std::string& state_key) {
+  return runtime::sha256("reads " + salt + state_key);
+}
+
+std::string seal_replayed(const ReplayedReads& replayed, const std::string& key) {
+  std::vector<std::pair<Str, Value>> members;
+  for (const auto& [name, value] : replayed) members.emplace_back(Str(name), value);
+  std::string text;
+  runtime::append_value(text, Value::object(std::move(members)));
+  const Result<std::string> sealed = encryption::aes_gcm_seal(key, "", text);
+  PRAVOC_CHECK(sealed.ok());
+  return to_base64(*sealed);
 }
 
 std::string subject_of(const DataRead& read, std::string_view part) {
@@ -100,17 +105,8 @@ void add_replays_beside_secret(const DataRead& read, const Value& present, const
 
 }  // namespace
 
-RecordedReads recorded_reads_of(const runtime::State& state) {
-  RecordedReads out;
-  for (const runtime::StateResource* resource : state.address_order())
-    for (const runtime::StateInstance& instance : resource->instances)
-      if (resource->address.mode == ResourceMode::Data && instance.current)
-        out.emplace(InstanceAddress{resource->address, instance.key}.to_string(), *instance.current);
-  return out;
-}
-
 std::string key_of_state(const runtime::State& state) {
-  // The lineage alone would not do, since journals and earlier change sets have it.
+  // The lineage alone would not do, since change sets of version 1 have it.
   std::string text;
   for (const runtime::StateResource* resource : state.address_order())
     for (const runtime::StateInstance& instance : resource->instances) {
@@ -136,92 +132,103 @@ ReadApproval::ReadApproval(Run& run, const runtime::Plan& plan,
   }
 }
 
-Value ReadApproval::shown_parts(const Value& value, const std::string& review) const {
+// A lookup may put a host into a URL. A part that is not replayed is compared, so a coincidence changes nothing unseen.
+bool ReadApproval::is_outdated(const std::string& text) const {
+  constexpr size_t kShortestPart = 6;
+  return std::ranges::any_of(outdated_, [&](const std::string& old) {
+    return old.size() < kShortestPart ? text == old : text.find(old) != std::string::npos;
+  });
+}
+
+Value ReadApproval::replayable_parts(const Value& value, const std::string& review) const {
   if (any(value.marks())) return {};
-  if (!value.is_keyed()) {
-    const runtime::TextSet texts = scalar_texts_of(value);
-    const auto is_shown = [&](const std::string& text) {
-      return !text.empty() && !outdated_.contains(text) && review.find(trim(text)) != std::string::npos;
-    };
-    return !texts.empty() && !has_secret_part(value, secrets_) && std::ranges::all_of(texts, is_shown) ? value
-                                                                                                       : Value();
-  }
+  const bool is_sealed = !state_key_.empty();
+  const runtime::TextSet texts = scalar_texts_of(value);
+  const auto may_be_stored = [&](const std::string& text) {
+    if (text.empty()) return is_sealed;
+    return !is_outdated(text) && (is_sealed || review.find(trim(text)) != std::string::npos);
+  };
+  if ((is_sealed || (!value.is_keyed() && !texts.empty())) && !has_secret_part(value, secrets_) &&
+      std::ranges::all_of(texts, may_be_stored))
+    return value;
   std::vector<std::pair<Str, Value>> members;
-  for (size_t i = 0; i < value.length(); ++i)
-    if (Value part = shown_parts(value.element(i), review); !part.is_null() && !secrets_.contains(value.key(i).view()))
+  for (size_t i = 0; value.is_keyed() && i < value.length(); ++i)
+    if (Value part = replayable_parts(value.element(i), review);
+        !part.is_null() && !secrets_.contains(value.key(i).view()))
       members.emplace_back(value.key(i), std::move(part));
   return members.empty() ? Value() : Value::object(std::move(members));
 }
 
 void ReadApproval::add_checksums(const DataRead& read, ApprovedReads& out, std::set<std::string>& unfixed) const {
-  const bool is_issued = is_issued_anew(read.result);
-  bool has_secret = false;
+  const std::string salt = salt_ + state_key_;
+  bool has_unfixed_secret = false;
   for (const auto& [part, value] : read.unseen) {
-    const bool is_secret = has_secret_part(value, secrets_);
-    has_secret |= is_secret;
-    if (is_issued || (is_secret && state_key_.empty())) continue;
-    const std::string salt = is_secret ? salt_ + state_key_ : salt_;
-    // Each member of a map too, since one that differs at each read would hide a change of the others.
+    // Each member of a map too, since a token among them would hide a change of the others.
     for (const auto& [name, one] : parts_of_result(Value::object({{Str(part), value}})))
-      (is_secret ? out.hidden : out.plain)[runtime::sha256_hex(salt + full_name(read.address, name))] =
-          input_checksum(is_secret ? one.without_deep_marks() : one, salt);
+      if (state_key_.empty() && has_secret_part(one, secrets_))
+        has_unfixed_secret = true;
+      else
+        out.parts[runtime::sha256_hex(salt + full_name(read.address, name))] =
+            input_checksum(one.without_deep_marks(), salt);
   }
-  if (is_issued ? !read.unseen.empty() : has_secret && state_key_.empty())
-    unfixed.insert(runtime::visible_line(read.address.resource.static_text()));
-  for (size_t i = 0; has_secret && !is_issued && read.is_replayable && i < read.result.length(); ++i)
+  if (!has_unfixed_secret) return;
+  unfixed.insert(runtime::visible_line(read.address.resource.static_text()));
+  for (size_t i = 0; read.is_replayable && i < read.result.length(); ++i)
     if (const std::string_view name = read.result.key(i).view();
         !describes_request(name) && !read.arguments.contains(std::string(name)) &&
         !has_secret_part(member_of(read.result, name), secrets_))
-      out.signs[runtime::sha256_hex(salt_ + full_name(read.address, name))] =
-          input_checksum(read.result.element(i), salt_);
+      out.signs[runtime::sha256_hex(salt + full_name(read.address, name))] =
+          input_checksum(read.result.element(i), salt);
 }
 
-// No review shows the value of an object that stays as it is, such as the caller's identity in a key policy.
-void ReadApproval::add_recorded(const DataRead& read, const Value& recorded, ApprovedReads& out) const {
-  const auto is_outdated = [&](const std::string& text) { return !text.empty() && outdated_.contains(text); };
-  for (const std::string& name : read.declared)
-    if (const Value value = member_of(read.result, name); !recorded.is_null() && !has_secret_part(value, secrets_) &&
-                                                          value.equals_raw(member_of(recorded, name)) &&
-                                                          std::ranges::none_of(scalar_texts_of(value), is_outdated))
-      out.recorded.push_back(runtime::sha256_hex(salt_ + full_name(read.address, name)));
-}
-
-ApprovedReads ReadApproval::approve(Review& review, const RecordedReads& recorded) const {
+ApprovedReads ReadApproval::approve(Review& review) const {
   ApprovedReads out;
   for (const auto& [name, digest] : files_)
-    out.plain[runtime::sha256_hex(salt_ + name)] = input_checksum(Value::string(digest), salt_);
+    out.files[runtime::sha256_hex(salt_ + name)] = input_checksum(Value::string(digest), salt_);
   const std::string text = text_of_review(review);
   std::set<std::string> unfixed;
+  ReplayedReads replayed;
   for (const DataRead& read : reads_) {
+    if (is_issued_anew(read.result) && !read.unseen.empty()) {
+      unfixed.insert(runtime::visible_line(read.address.resource.static_text()));
+      continue;
+    }
     add_checksums(read, out, unfixed);
-    if (!read.is_replayable || (is_issued_anew(read.result) && !read.unseen.empty())) continue;
-    add_recorded(read, recorded_result(recorded, read.address, read.result), out);
     std::vector<std::pair<Str, Value>> used;
     for (const std::string& name : read.used) used.emplace_back(Str(name), member_of(read.result, name));
-    if (Value shown = shown_parts(Value::object(std::move(used)), text); !shown.is_null())
-      out.replayed[runtime::sha256_hex(salt_ + read.address.to_string())] = std::move(shown);
+    if (!read.is_replayable || used.empty()) continue;
+    if (Value parts = replayable_parts(Value::object(std::move(used)), text); !parts.is_null())
+      replayed[runtime::sha256_hex(salt_ + read.address.to_string())] = std::move(parts);
   }
-  std::ranges::sort(out.recorded);
+  if (state_key_.empty())
+    out.shown = std::move(replayed);
+  else if (!replayed.empty())
+    out.sealed = seal_replayed(replayed, sealing_key(salt_, state_key_));
   for (const std::string& block : unfixed)
-    review.warnings.push_back({"The apply reads this secret again, and may not notice a new value:", block});
+    review.warnings.push_back({"The apply reads this secret again, and may not notice a new value:", block,
+                               "a saved plan of this root alone applies the value that it has read"});
   return out;
 }
 
-Value replay_read(const ApprovedReads& approved, const RecordedReads& recorded, const std::string& salt,
-                  const InstanceAddress& address, const Value& present) {
-  Value out = present;
-  if (const Value earlier = recorded_result(recorded, address, present); !earlier.is_null() && !any(present.marks())) {
-    std::vector<std::pair<Str, Value>> members;
-    for (size_t i = 0; i < present.length(); ++i) {
-      const std::string_view name = present.key(i).view();
-      const std::string key = runtime::sha256_hex(salt + full_name(address, name));
-      const bool is_kept = !any(present.element(i).deep_marks()) && std::ranges::binary_search(approved.recorded, key);
-      members.emplace_back(present.key(i), is_kept ? member_of(earlier, name) : present.element(i));
-    }
-    out = Value::object(std::move(members));
-  }
-  const auto found = approved.replayed.find(runtime::sha256_hex(salt + address.to_string()));
-  return found == approved.replayed.end() ? out : with_approved_parts(out, found->second);
+std::optional<ReplayedReads> open_replayed(const ApprovedReads& approved, const std::string& salt,
+                                           const std::string& state_key) {
+  if (approved.sealed.empty()) return approved.shown;
+  const Result<std::string> text =
+      encryption::aes_gcm_open(sealing_key(salt, state_key), "", decode_base64(approved.sealed).value_or(Str()).view());
+  if (!text.ok()) return std::nullopt;
+  JsonReader reader(*text);
+  runtime::KnownShapes shapes;
+  const Value all = runtime::read_value(reader, shapes);
+  if (reader.failed() || !all.is_keyed()) return std::nullopt;
+  ReplayedReads out;
+  for (size_t i = 0; i < all.length(); ++i) out.emplace(all.key(i).view(), all.element(i));
+  return out;
+}
+
+Value replay_read(const ReplayedReads& replayed, const std::string& salt, const InstanceAddress& address,
+                  const Value& present) {
+  const auto found = replayed.find(runtime::sha256_hex(salt + address.to_string()));
+  return found == replayed.end() ? present : with_approved_parts(present, found->second);
 }
 
 ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
@@ -234,18 +241,19 @@ ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
   };
   ChangedReads out;
   for (const auto& [name, digest] : file_reads_of(run, plan))
-    if (differs(approved.plain, name, Value::string(digest), "")) out[name] = {name, {}};
-  const bool has_key = !state_key.empty() && !approved.hidden.empty();
-  const runtime::TextSet secrets = overruled.empty() ? runtime::TextSet() : secrets_of_plan(run, plan);
+    if (differs(approved.files, name, Value::string(digest), "")) out[name] = {name};
+  const runtime::TextSet secrets = secrets_of_plan(run, plan);
   for (const DataRead& read : data_reads_of(run, plan)) {
     if (const auto found = overruled.find(read.address.to_string()); found != overruled.end())
       add_replays_beside_secret(read, found->second, secrets, out);
-    for (const auto& [part, value] : parts_of_result(read.result))
-      if (const std::string name = full_name(read.address, part);
-          differs(approved.plain, name, value, "") ||
-          (has_key ? differs(approved.hidden, name, value.without_deep_marks(), state_key)
-                   : differs(approved.signs, name, value, "")))
+    for (const auto& [part, value] : parts_of_result(read.result)) {
+      const std::string name = full_name(read.address, part);
+      // Only a secret may be new at each read: any other text may hold a release's tag beside a time stamp.
+      if (differs(approved.parts, name, value.without_deep_marks(), state_key))
+        out[name] = {subject_of(read, part), has_secret_part(value, secrets) ? value : Value()};
+      else if (differs(approved.signs, name, value, state_key))
         out[name] = {subject_of(read, part), value};
+    }
   }
   return out;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -13,18 +14,17 @@
 
 namespace pravo::driver {
 
-// Each key is a salted digest of the name of a file, a data source or a part of its result.
-struct ApprovedReads {
-  std::map<std::string, Value> replayed;      // the parts of a result that the review shows
-  std::map<std::string, std::string> plain;   // the checksums of files, and of other parts that are no secret
-  std::map<std::string, std::string> hidden;  // those of secrets, which need the key of the state
-  std::map<std::string, std::string> signs;   // without that key, those of the public attributes beside a secret
-  std::vector<std::string> recorded;          // the attributes that were as in the state, in order
-};
+// By a salted digest of the address of a data source, the parts of its result that take the place of the present ones.
+using ReplayedReads = std::map<std::string, Value>;
 
-// What a state has of its data sources, by address.
-using RecordedReads = std::map<std::string, runtime::InstanceObject>;
-RecordedReads recorded_reads_of(const runtime::State& state);
+// Each key is a salted digest of the name of a file, or of a part of a result.
+struct ApprovedReads {
+  std::string sealed;   // ReplayedReads of all that is no secret, encrypted with the key of the state
+  ReplayedReads shown;  // without that key, only what the review shows
+  std::map<std::string, std::string> files;  // checksums
+  std::map<std::string, std::string> parts;  // checksums, with that key, of what no diff shows
+  std::map<std::string, std::string> signs;  // without that key, those of the public attributes beside a secret
+};
 
 // Only a reader of the state can compute it. Empty if the state has no object.
 std::string key_of_state(const runtime::State& state);
@@ -37,13 +37,13 @@ class ReadApproval {
                std::string salt, std::string state_key);
 
   // Adds a warning to the review for each secret that it cannot fix.
-  ApprovedReads approve(Review& review, const RecordedReads& recorded) const;
+  ApprovedReads approve(Review& review) const;
 
  private:
   void add_checksums(const DataRead& read, ApprovedReads& out, std::set<std::string>& unfixed) const;
-  void add_recorded(const DataRead& read, const Value& recorded, ApprovedReads& out) const;
-  // Null if the review shows no part of the value.
-  Value shown_parts(const Value& value, const std::string& review) const;
+  bool is_outdated(const std::string& text) const;
+  // Null if there is none.
+  Value replayable_parts(const Value& value, const std::string& review) const;
 
   const std::vector<DataRead> reads_;
   const std::map<std::string, std::string> files_;
@@ -53,16 +53,20 @@ class ReadApproval {
   const std::string state_key_;
 };
 
+// Nothing if they were sealed with the key of another state.
+std::optional<ReplayedReads> open_replayed(const ApprovedReads& approved, const std::string& salt,
+                                           const std::string& state_key);
+
 // For PlanOptions::replay: the present result with the approved parts in it.
-Value replay_read(const ApprovedReads& approved, const RecordedReads& recorded, const std::string& salt,
-                  const InstanceAddress& address, const Value& present);
+Value replay_read(const ReplayedReads& replayed, const std::string& salt, const InstanceAddress& address,
+                  const Value& present);
 
 struct ChangedRead {
   std::string subject;  // without the key of an instance or a map, which may be a secret
-  Value present;        // null for a file
+  Value present{};      // null if it must not differ between two reads either
   Value secrets{};      // if the part was replayed: the used secrets of its read, which were not
 
-  // Such a part has not changed since the plan. An approved user name must still not meet a new password.
+  // As a token that is issued for each read does. An approved user name must still not meet a new password.
   bool differs_at_each_read(const ChangedRead& earlier) const {
     return !present.equals_raw(earlier.present) && secrets.equals_raw(earlier.secrets);
   }
@@ -70,7 +74,7 @@ struct ChangedRead {
 using ChangedReads = std::map<std::string, ChangedRead>;
 
 // Of what was not replayed, or was replayed beside a secret. `overruled` has the present result of each read that a
-// replay has changed, by its address. `state_key` is empty if the state is no longer that of the plan.
+// replay has changed, by its address.
 ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
                                 const std::map<std::string, Value>& overruled, const ApprovedReads& approved,
                                 const std::string& salt, const std::string& state_key);

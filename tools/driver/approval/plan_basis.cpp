@@ -2,6 +2,7 @@
 
 #include "ir/diagnostics/repository.h"
 #include "runtime/exec/providers/provider_variables.h"
+#include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/approval/checksums.h"
 
@@ -34,10 +35,18 @@ std::map<std::string, Value> given_inputs(const Run& run) {
 
 }  // namespace
 
+bool StateVersion::has_lineage(const std::string& text, const std::string& salt) const {
+  return lineage == text || lineage == runtime::sha256_hex(salt + text);
+}
+
 PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt) {
-  PlanBasis out{
-      plan.source_digest, run.state_digest(),   {plan.prior.lineage, plan.prior.serial, run.is_recovered()}, {}, {},
-      plan.created,       plan.review.is_strict};
+  PlanBasis out{plan.source_digest,
+                run.state_digest(),
+                {runtime::sha256_hex(salt + plan.prior.lineage), plan.prior.serial, run.is_recovered()},
+                {},
+                {},
+                plan.created,
+                plan.review.is_strict};
   for (const auto& [address, release] : plan.providers) out.providers[address] = release.version;
   const runtime::TextSet secrets = secrets_of_plan(run, plan);
   for (const auto& [name, value] : given_inputs(run))

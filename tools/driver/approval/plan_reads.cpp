@@ -24,10 +24,8 @@ bool is_shown_in_full(const Value& value, const Value& shown) {
   return value.is_wholly_known() && !any(value.deep_marks()) && value.equals_raw(shown);
 }
 
-// Calls `visit` with the instance keys and each argument of a change, each changed output and each provisioner that
-// runs, and with whether a diff shows its value.
-void for_each_result(const runtime::Order& order, const runtime::Plan& plan,
-                     llvm::function_ref<void(passes::ValuePart, bool)> visit) {
+// The arguments and outputs that change and that no diff shows in full, and the provisioners that run.
+void add_unseen_results(const runtime::Order& order, const runtime::Plan& plan, passes::Slice& slice) {
   for (const runtime::InstanceChange& change : plan.changes) {
     if (change.action == runtime::Action::NoOp || change.action == runtime::Action::Read || !change.after.is_compound())
       continue;
@@ -37,17 +35,16 @@ void for_each_result(const runtime::Order& order, const runtime::Plan& plan,
     const ResourceInfo& info = order.graph.info(node);
     const Value shown = as_published(plan, change, false).after;
     for (size_t i = 0; i < change.after.length(); ++i)
-      visit({module, order.modules.body(module).operand(info.inst, 0), {change.after.key(i).view()}},
-            is_shown_in_full(change.after.element(i), shown.element(i)));
-    visit({module, info.expand}, true);
+      if (!is_shown_in_full(change.after.element(i), shown.element(i)))
+        slice.add({module, order.modules.body(module).operand(info.inst, 0), {change.after.key(i).view()}});
     for (const ProvisionerInfo& provisioner : info.provisioners)
-      if (change.action != runtime::Action::Update && !provisioner.on_destroy)
-        visit({module, provisioner.config}, false);
+      if (change.action != runtime::Action::Update && !provisioner.on_destroy) slice.add({module, provisioner.config});
   }
   for (const runtime::OutputChange& change : plan.outputs)
     for (const OutputInfo& output : order.modules.body(0).outputs)
-      if (change.action != runtime::Action::NoOp && order.modules.program().text(output.name) == change.name)
-        visit({0, output.inst}, !change.sensitive && is_shown_in_full(change.after, as_published(plan, change).after));
+      if (change.action != runtime::Action::NoOp && order.modules.program().text(output.name) == change.name &&
+          (change.sensitive || !is_shown_in_full(change.after, as_published(plan, change).after)))
+        slice.add({0, output.inst});
 }
 
 DataParts data_behind(const runtime::Order& order, passes::Slice& slice) {
@@ -65,16 +62,16 @@ DataParts data_behind(const runtime::Order& order, passes::Slice& slice) {
   return out;
 }
 
-DataParts data_behind_results(const runtime::Order& order, const runtime::Plan& plan, bool only_unseen) {
+DataParts data_behind_unseen(const runtime::Order& order, const runtime::Plan& plan) {
   passes::Slice slice(order.modules, passes::Slice::Reach::Decisions);
-  for_each_result(order, plan, [&](passes::ValuePart part, bool is_shown) {
-    if (!only_unseen || !is_shown) slice.add(std::move(part));
-  });
+  add_unseen_results(order, plan, slice);
   return data_behind(order, slice);
 }
 
-DataParts data_behind_declarations(const runtime::Order& order, const runtime::Plan& plan) {
+// Also behind the objects without a change, such as a key policy that names the caller.
+DataParts data_behind_results(const runtime::Order& order, const runtime::Plan& plan) {
   passes::Slice slice(order.modules, passes::Slice::Reach::Decisions);
+  add_unseen_results(order, plan, slice);
   for (const runtime::InstanceChange& change : plan.changes) {
     const auto node = runtime::declared_block(order.graph, change.address.resource);
     if (node == passes::kNoNode || change.address.resource.mode == ResourceMode::Data) continue;
@@ -105,9 +102,8 @@ void add_unseen(DataRead& read, std::string_view attribute, std::string_view key
 
 std::vector<DataRead> data_reads_of(const Run& run, const runtime::Plan& plan) {
   const runtime::Order& order = *run.context().order;
-  DataParts used = data_behind_results(order, plan, false);
-  DataParts unseen = data_behind_results(order, plan, true);
-  DataParts declared = data_behind_declarations(order, plan);
+  DataParts used = data_behind_results(order, plan);
+  DataParts unseen = data_behind_unseen(order, plan);
   const std::map<std::string, std::string> built = runtime::used_built_files(run.context(), plan);
   std::vector<DataRead> out;
   runtime::for_each_read(plan, [&](const runtime::InstanceChange& change) {
@@ -124,8 +120,6 @@ std::vector<DataRead> data_reads_of(const Run& run, const runtime::Plan& plan) {
     for (const Str& name : change.after.keys().all()) {
       for (const auto& [attribute, key] : used[block])
         if (attribute.empty() || attribute == name.view()) read.used.emplace(name.view());
-      for (const auto& [attribute, key] : declared[block])
-        if (attribute.empty() || attribute == name.view()) read.declared.emplace(name.view());
       for (const auto& [attribute, key] : unseen[block])
         if (attribute.empty() || attribute == name.view()) add_unseen(read, name.view(), key, is_state);
     }

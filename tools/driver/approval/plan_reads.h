@@ -16,8 +16,7 @@ struct DataRead {
   Value result;                       // an object
   bool is_replayable = false;         // it neither builds a file nor reads another state
   std::set<std::string> arguments{};  // the attributes that its block sets
-  std::set<std::string> used{};       // the attributes that go into a change
-  std::set<std::string> declared{};   // those that go into any object or output, also one without a change
+  std::set<std::string> used{};       // those that go into an object, an output or a provisioner that runs
   // By `ATTRIBUTE` or `ATTRIBUTE["KEY"]`, what goes into a part that no diff shows: an unknown or hidden value, or a
   // provisioner.
   std::map<std::string, Value> unseen{};

@@ -94,11 +94,11 @@ void members_of(PlanBasis& one, auto member) {
   member("recovered", one.version.is_recovered);
   member("providers", one.providers);
   member("inputs", one.inputs);
-  member("reads", one.reads.plain);
-  member("replayed", one.reads.replayed);
-  member("hidden_reads", one.reads.hidden);
+  member("reads", one.reads.files);
+  member("sealed_reads", one.reads.sealed);
+  member("shown_reads", one.reads.shown);
+  member("read_parts", one.reads.parts);
   member("signs", one.reads.signs);
-  member("recorded_reads", one.reads.recorded);
   member("timestamp", one.timestamp);
   member("strict", one.is_strict);
 }

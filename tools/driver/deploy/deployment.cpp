@@ -63,10 +63,13 @@ class RootDeployer : public RunListener {
     if (state->applies.deployment == runtime::DeploymentRecord{id, true}) return DeployStatus::AlreadyApplied;
     const EarlierAttempt attempt = attempt_in(*state, id);
     const StateVersion& planned = approved_.basis.version;
+    const std::string state_key = attempt.exists ? state->applies.deployment.key : key_of_state(*state);
+    run.keep_deployment_key(state_key);
+    std::optional<ReplayedReads> replayed = open_replayed(approved_.basis.reads, id, state_key);
     const bool is_current =
-        attempt.exists || (state->serial == planned.serial && run.is_recovered() == planned.is_recovered &&
-                           (planned.serial == 0 || state->lineage == planned.lineage));
-    const std::string state_key = attempt.exists ? "" : key_of_state(*state);
+        replayed && (attempt.exists || (state->serial == planned.serial && run.is_recovered() == planned.is_recovered &&
+                                        (planned.serial == 0 || planned.has_lineage(state->lineage, id))));
+    replayed_ = std::move(replayed).value_or(ReplayedReads());
     // Writing the changes of a journal raises the serial, so that comes after the comparison.
     if (is_current && !run.state().pending_journal().empty()) {
       run.diags = Diagnostics();
@@ -83,11 +86,15 @@ class RootDeployer : public RunListener {
     refuse_new_findings(run);
     if (!is_current) return DeployStatus::Refused;
     for (const std::string& subject : changed_reads_)
-      run.diags.emit({}, diag::ChangeSetOutdated,
-                     fmt::format("`{}` has other contents than in the plan", printable(subject)));
+      run.diags
+          .emit({}, diag::ChangeSetOutdated,
+                fmt::format("`{}` has other contents than in the plan", printable(subject)))
+          .help("plan again; if it differs in every plan, apply this root alone with a saved plan");
     if (run.diags.has_errors()) return DeployStatus::Refused;
     for (const std::string& block : replayed_blocks_)
-      run.host().notice(fmt::format("`{}` now has another result; the approved one is used", printable(block)));
+      run.host().notice(
+          fmt::format("`{}` now has another result; the approved one is used, and the next plan may have changes",
+                      printable(block)));
     refuse_second_creates(run.unconfirmed(), *plan_, run.diags);
     if (!run.satisfies_policies(*plan_) || !run.report()) return DeployStatus::Failed;
     run.observe(progress);
@@ -100,7 +107,7 @@ class RootDeployer : public RunListener {
                                 : DeployStatus::Unchanged;
   }
 
-  // A result that differs at each read, such as a new token, has not changed since the plan. A second plan tells.
+  // A secret that differs at each read, such as a new token, has not changed since the plan. A second plan tells.
   bool plan_and_compare_reads(Run& run, const runtime::State& state, const std::string& key, RunListener& progress) {
     const auto compare = [&] {
       return find_changed_reads(run, *plan_, overruled_, approved_.basis.reads, request_.deployment, key);
@@ -127,9 +134,8 @@ class RootDeployer : public RunListener {
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->timestamp = approved_.basis.timestamp;
     overruled_.clear();
-    const RecordedReads recorded = recorded_reads_of(state);
     options->replay = [&](const InstanceAddress& address, const Value& present) {
-      Value approved = replay_read(approved_.basis.reads, recorded, request_.deployment, address, present);
+      Value approved = replay_read(replayed_, request_.deployment, address, present);
       if (approved.equals_raw(present)) return approved;
       overruled_[address.to_string()] = present;
       replayed_blocks_.insert(address.resource.static_text());
@@ -196,6 +202,7 @@ class RootDeployer : public RunListener {
   RootRuns& runs_;
   RootDeployment& out_;
   std::unique_ptr<runtime::Plan> plan_;
+  ReplayedReads replayed_;
   std::map<std::string, Value> overruled_;  // as for find_changed_reads()
   std::set<std::string> replayed_blocks_;
   std::set<std::string> changed_reads_;

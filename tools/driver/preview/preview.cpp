@@ -95,7 +95,6 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     std::optional<runtime::State> stored = read_intended_state(*run);
     if (!stored) return std::nullopt;
     const std::string state_key = id_.empty() ? "" : key_of_state(*stored);
-    const RecordedReads recorded = id_.empty() ? RecordedReads() : recorded_reads_of(*stored);
     runtime::PlanResult planned = run->plan(*options, std::move(*stored));
     plan_ = std::move(planned.plan);
     if (!plan_) return std::nullopt;
@@ -134,7 +133,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       out_.approved = approve_changes(plan, run->schemas(), Outliner(id_));
     }
     out_.review = review_plan(plan, run->schemas());
-    if (reads) out_.basis.reads = reads->approve(out_.review, recorded);
+    if (reads) out_.basis.reads = reads->approve(out_.review);
     for (const std::string& name : plan.deferrals.outputs) {
       ReviewChange& row = out_.review.changes.emplace_back();
       row.kind = runtime::RowKind::Output;

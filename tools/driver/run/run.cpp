@@ -540,7 +540,7 @@ runtime::ApplyRecords Run::records_for(const runtime::Plan& plan) const {
   const runtime::DeploymentRecord& last = plan.prior.applies.deployment;
   const bool keeps_deployment = purpose_.operation == RunOperation::Recover ||
                                 (last.is_finished && !plan.applyable() && settings_.deployment.empty());
-  return {keeps_deployment ? last : runtime::DeploymentRecord{settings_.deployment},
+  return {keeps_deployment ? last : runtime::DeploymentRecord{settings_.deployment, false, deployment_key_},
           purpose_.operation == RunOperation::Recover || purpose_.operation == RunOperation::Import
               ? plan.prior.applies.drift
               : drift_to_record(plan, host_.environment.resolve(settings_.directory))};

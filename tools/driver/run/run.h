@@ -115,6 +115,8 @@ class Run {
   bool plan_exposes_state() const { return encryption_.state && !encryption_.plan; }
   const AddressSyntax& addresses() const { return *context_->program.addresses; }
   const runtime::RunContext& context() const { return *context_; }
+  // For DeploymentRecord::key.
+  void keep_deployment_key(std::string key) { deployment_key_ = std::move(key); }
   // In place of those of the root. They must outlive the plans.
   void use_rules(const PreflightSettings& rules) { context_->preflight = &rules; }
   runtime::RegistrySchemas& schemas() { return *schemas_; }
@@ -168,6 +170,7 @@ class Run {
   TagComparison tags_;  // of the last read_state()
   TofuGuard tofu_;
   Policies policies_;
+  std::string deployment_key_;
   PreflightSettings preflight_;
   settings::PlanSettings plan_settings_;
   runtime::Recovery recovery_ = runtime::Recovery::None;  // of the last read_state()

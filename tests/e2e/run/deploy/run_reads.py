@@ -41,23 +41,26 @@ class Reads(Roots):
 
     def applied(self, root):
         """What the provider and the provisioner have got."""
+        if not (self.path / root / "terraform.tfstate").exists():
+            return set()
         state = json.loads(self.read(f"{root}/terraform.tfstate"))
         got = str([state["outputs"], [one for one in state["resources"] if one["mode"] == "managed"],
                    [path.read_text() for path in (self.path / root).glob("seen")]])
         return {text for text in (APPROVED, LATER) if text in got}
 
     def test_beside_a_saved_plan(self):
-        for (sink, (text, is_shown)), is_marked, changes in itertools.product(SINKS.items(), *[(False, True)] * 2):
-            if is_marked and sink == "output":
+        for (sink, (text, is_shown)), is_marked, changes, has_state in itertools.product(
+                SINKS.items(), *[(False, True)] * 3):
+            if (is_marked and sink == "output") or not (has_state or changes):
                 continue
-            with self.subTest(sink=sink, is_marked=is_marked, changes=changes):
-                self.start(source("../store", "local_sensitive_file" if is_marked else "local_file") + text, True)
+            with self.subTest(sink=sink, is_marked=is_marked, changes=changes, has_state=has_state):
+                self.start(source("../store", "local_sensitive_file" if is_marked else "local_file") + text, has_state)
                 self.assertEqual(APPROVED in self.read("changes"), is_shown and not is_marked)
                 shutil.copytree(self.path / "app", self.path / "control")
                 self.pravoc("plan", "-out=saved", cwd="control")
                 self.write("store", LATER if changes else APPROVED)
                 self.pravoc("apply", "saved", cwd="control")
-                is_refused = changes and (is_marked or not is_shown)
+                is_refused = changes and (is_marked or sink == "hidden output" or not (is_shown or has_state))
                 self.assertEqual(self.deploy(code=None), {"app": "refused" if is_refused else "applied"}, self.errors)
                 self.assertEqual(self.applied("app"), set() if is_refused else self.applied("control"))
                 self.assertNotIn("release-", self.errors)
@@ -66,9 +69,11 @@ class Reads(Roots):
         self.start(source("/proc/sys/kernel/random/uuid") + SINKS["argument and provisioner"][0])
         self.says("apply changes", "`data.local_file.v` now has another result; the approved one is used")
         self.assertIn(self.read("app/seen").strip(), self.out("show", "changes"))
-        for kind in "local_file", "local_sensitive_file":
-            self.start(source("/proc/sys/kernel/random/uuid", kind) + SINKS["provisioner"][0], True)
-            self.says("apply changes", f"`data.{kind}.v.content` differs at each read")
+        for kind, has_state, text, code in (("local_file", True, "the approved one is used", 0),
+                                            ("local_file", False, "apply this root alone", 1),
+                                            ("local_sensitive_file", True, "differs at each read", 0)):
+            self.start(source("/proc/sys/kernel/random/uuid", kind) + SINKS["provisioner"][0], has_state)
+            self.says("apply changes", text, code=code)
         self.start(source("/proc/sys/kernel/random/uuid") + data("a", "for_each = toset([local.v])"))
         self.deploy()
 
@@ -89,7 +94,7 @@ class Reads(Roots):
         text = source("../store", "local_sensitive_file") + SINKS["argument"][0]
         for has_state in False, True:
             self.assertEqual("may not notice a new value" in self.start(text, has_state).stdout, not has_state)
-            self.assertEqual(bool(json.loads(self.read("changes"))["contents"]["roots"][0]["basis"]["hidden_reads"]),
+            self.assertEqual(bool(json.loads(self.read("changes"))["contents"]["roots"][0]["basis"]["read_parts"]),
                              has_state)
             self.write("store", LATER)
             self.assertEqual(self.deploy(code=1), {"app": "refused"})
@@ -106,22 +111,34 @@ class Reads(Roots):
         self.assertEqual(self.deploy(), {"app": "applied"})
 
     def test_a_retry_uses_the_approved_result(self):
-        self.start(source("../store") + data("a", "input = local.v", runs("test -f ../go")))
-        self.deploy(code=1)
-        self.write({"store": LATER, "go": ""})
-        self.deploy()
-        self.assertEqual(self.applied("app"), {APPROVED})
+        for has_state in False, True:
+            self.start(source("../store") + data("a", "input = local.v", runs("test -f ../go")), has_state)
+            self.deploy(code=1)
+            self.write({"store": LATER, "go": ""})
+            self.deploy()
+            self.assertEqual(self.applied("app"), {APPROVED})
+            self.assertNotIn("key", self.read("app/terraform.tfstate").partition("pravo_applies")[2].split("\n")[0])
+
+    def test_the_file_does_not_hold_what_its_key_is_made_from(self):
+        self.start(source("../store") + SINKS["provisioner"][0], True)
+        state = json.loads(self.read("app/terraform.tfstate"))
+        self.assertNotIn(state["lineage"], self.read("changes") + self.out("show", "-json", "changes"))
+        state["resources"][0]["instances"][0]["attributes"]["id"] = "edited"
+        self.write("app/terraform.tfstate", json.dumps(state))
+        self.assertEqual(self.deploy(code=1), {"app": "refused"})
 
     def test_what_an_earlier_root_changes_is_read_again(self):
-        def writer(text):
-            return block('resource "local_file" "f"', 'filename = "../store"', f'content = "{text}"') + output(1)
+        def writer(text, form):
+            return output(1) + data("a", f'triggers_replace = "{text}"', runs(f"echo {form % text} > ../store"))
 
-        self.write("net/main.tf", writer(APPROVED))
-        self.apply("./...")
-        self.write({"net/main.tf": writer(LATER),
-                    "app/main.tf": reads("net") + source("../store") + data("a", "input = [local.v, local.up]")})
-        self.approve()
-        self.assertEqual(self.deploy(code=1), {"net": "applied", "app": "refused"})
+        for form in "%s", "https://%s/v1":
+            self.fresh_directory()
+            self.write({"net/main.tf": writer(APPROVED, form), "app/old.tf": data("old")})
+            self.apply("./...")
+            self.write({"net/main.tf": writer(LATER, form),
+                        "app/main.tf": reads("net") + source("../store") + data("a", "input = [local.v, local.up]")})
+            self.approve()
+            self.assertEqual(self.deploy(code=1), {"net": "applied", "app": "refused"})
 
     def test_an_output_of_another_state_in_a_provisioner(self):
         for text, status in (APPROVED, "applied"), (LATER, "refused"):
