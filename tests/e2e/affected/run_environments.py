@@ -239,6 +239,14 @@ class Settings(Repository):
         self.estate.write("pravoc.hcl", roots("aps/*"))
         self.says("check ./...", "[roots-unmatched]")
 
+    def test_check_reports_a_block_that_a_later_pattern_shadows(self):
+        self.estate.write(root("app") | root("shared"))
+        general, shared = roots("*", BOTH), roots("shared", "environments = null")
+        previews = roots("*", 'environments = ["pr-*"]')
+        for text, is_shadowed in ((general + shared + previews, True), (general + previews + shared, False)):
+            self.estate.write("pravoc.hcl", text)
+            self.assertEqual("[roots-shadowed]" in self.says("check ./...", code=None), is_shadowed)
+
     def test_a_warning_about_settings_can_be_suppressed(self):
         self.estate.write(root("app"))
         for text in ("# pravoc:ignore roots-unmatched\n", block("check", 'severity = { roots-unmatched = "off" }')):

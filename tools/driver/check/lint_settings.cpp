@@ -11,6 +11,7 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/syntax.h"
+#include "ir/functions/glob.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/compile/language.h"
 #include "tools/driver/compile/work_tree.h"
@@ -88,6 +89,13 @@ const LintSettings::Level& LintSettings::level_of(const std::string& directory) 
         wildcard == std::string::npos ? pattern : pattern.substr(0, pattern.rfind('/', wildcard) + 1);
     if (load::file_kind(load::join_path(directory, start)) != load::FileKind::Directory)
       diags_.emit(header, diag::RootsUnmatched, start);
+    // A wildcard of the later pattern also matches that of the earlier one, as a character.
+    const auto& patterns = level.settings.root_patterns;
+    const auto last = std::find_if(patterns.rbegin(), patterns.rend(), [&own = pattern](const auto& other) {
+      return other.first == own || (own != "." && own.find("**") == std::string::npos &&
+                                    functions::glob_match(other.first, own) == functions::GlobMatch::Yes);
+    });
+    if (last->first != pattern) diags_.emit(header, diag::RootsShadowed).note(last->second, "this one decides");
   }
   if (directory != "/" && !is_work_tree_top(directory)) level.parent = &level_of(runtime::directory_of(directory));
   return level;
