@@ -15,6 +15,7 @@ RELEASED = pathlib.Path(__file__).resolve().parents[1] / "released/1180351/saved
 # Everything that the page's own code creates.
 TAGS = set("a b button code details div footer h1 h2 header input li main mark nav ol p path pre script section span "
            "strong summary svg ul".split())
+GRAPH_IS_READY = "#graph-viewport[aria-busy=false]"
 OVERLAPS = """
   const overlaps = [];
   for (const area of document.querySelectorAll('.children')) {
@@ -46,17 +47,17 @@ class Page(unittest.TestCase):
         cls.browser.errors()  # discards the messages of Chromium's start page
         cls.every_kind = plans.every_kind(cls.base)
 
-    def open(self, work):
+    def open(self, work, ready=GRAPH_IS_READY):
         self.source = work.show("-html")
         self.file = self.base / "plan.html"
         self.file.write_text(self.source)
         self.browser.call("/url", {"url": "about:blank"})
         self.browser.requests()
         self.browser.open(self.file)
-        self.settle()
+        self.browser.wait_for(ready)
 
     def settle(self):
-        self.browser.wait_for("#graph-viewport[aria-busy=false]")
+        self.browser.wait_for(GRAPH_IS_READY)
 
     def click(self, selector):
         self.browser.click(selector)
@@ -79,6 +80,15 @@ class Page(unittest.TestCase):
     def tearDown(self):
         self.assertEqual(self.browser.errors(), [])
         self.assertEqual([url for url in self.browser.requests() if not url.startswith(("file:", "data:"))], [])
+
+    def test_a_change_set_has_no_graph_and_no_workspace(self):
+        work = plans.Directory(self.base, "change-set")
+        work.write("app/main.tf", plans.data("a"))
+        work.plan("./...")
+        self.open(work, ready="#page:not([hidden])")
+        self.assertRegex(self.text("#about"), "^Planned at")
+        self.assertEqual(self.browser.texts("#graph, [href='#graph']"), [])
+        self.assertIn("terraform_data.a", self.text("#changes"))
 
     def test_every_kind_of_change(self):
         self.open(self.every_kind)

@@ -130,7 +130,7 @@ driver::Review joined_review(const driver::Preview& preview) {
                : preview.has_all_plans()
                    ? "Each root is planned again, and applied only if it stays within these changes.\n"
                    : "This change set cannot be applied.\n";
-  all.missing_sources = "A change set has no graph and no paths of secrets; a saved plan of one root has both.";
+  all.missing_sources = "A change set has no graph and no paths of secrets; a saved plan of one root has both";
   for (const std::string& label : preview.listing.abandoned)
     all.warnings.push_back(
         {"A state is no longer used. Unless it was migrated or destroyed, its objects are left behind:",

@@ -10,8 +10,8 @@ import {renderSecrets} from './secrets.js';
 /** @param {Review} review */
 function renderHeader(review) {
   if (review.root) byId('about').append('Root ', element('code', '', review.root), ' · ');
-  byId('about').append('Workspace ', element('code', '', review.workspace),
-    ` · planned at ${review.created} · ${plural(review.unchanged, 'unchanged resource')}`);
+  if (review.workspace) byId('about').append('Workspace ', element('code', '', review.workspace), ' · ');
+  byId('about').append(`Planned at ${review.created} · ${plural(review.unchanged, 'unchanged resource')}`);
   /** @param {...(Node|string)} parts */
   const warn = (...parts) => byId('warnings').append(element('li', '', ...parts));
   for (const {sentence, detail, help} of [...review.errors, ...review.warnings])
@@ -30,6 +30,11 @@ function renderPage(review) {
   const lists = new ChangeLists(review.changes, review.failed);
   byId('fallback').remove();
   byId('page').hidden = false;
+  // The page of a change set has none.
+  if (review.nodes.length === 0) {
+    for (const part of document.querySelectorAll('#graph, nav [href="#graph"]')) part.remove();
+    return;
+  }
   const graph = new GraphView(review, (block) => {
     lists.showBlock(block);
     byId('changes').querySelector('summary')?.focus();
