@@ -19,6 +19,7 @@ jobs:
     permissions:
       actions: read
       contents: write # for the tags `applied` and `applying/COMMIT`
+      id-token: write
     outputs:
       stages: ${{ steps.list.outputs.stages }}
     steps:
@@ -26,6 +27,7 @@ jobs:
         with:
           fetch-depth: 0
       - uses: OWNER/pravo@v0.5.0
+      # Log in to your cloud here, with the role of the pull request's preview, which can only read.
       - id: list
         env:
           APPROVE: ${{ inputs.approve }}
@@ -47,6 +49,14 @@ jobs:
           [ "${#roots[@]}" = 0 ] || selection=(-all -- "${roots[@]}")
           stages=$(pravoc affected -groups=dev,prod "${selection[@]}")
           echo "stages=$stages" >> "$GITHUB_OUTPUT"
+          # Each group is planned alone later, and would not notice that it destroys what another one imports.
+          if jq -e 'any(length > 1)' <<< "$stages"; then
+            mapfile -t only < <(jq -r '"-only=" + (.[][].directories | split("\n")[])' <<< "$stages" | sort -u)
+            pravoc init "${only[@]}" ./... || true
+            { pravoc plan -strict -lock=false -json "${only[@]}" ./... || true; } | jq -r '
+              [.roots[].errors[] | select(test("destroy-still-used|move-missing|duplicate-identity"))] |
+              if any then "::error::" + .[], ("" | halt_error(1)) else empty end'
+          fi
           git push origin "HEAD:refs/tags/applying/$GITHUB_SHA"
   shared:
     needs: [list]

@@ -221,6 +221,15 @@ class Pipeline(Case):
         self.shell("git switch -qc unmerged")
         self.assertRegex(self.act("workflow_dispatch", code=1, roots="./..."), "❗.*Only main is deployed")
 
+    def test_one_group_does_not_destroy_what_another_imports(self):
+        self.start_small(root("db", "", "a"))
+        self.act("push")
+        self.commit({"live/db/main.tf": root("app", "", "a")["live/app/main.tf"],
+                     "live/app/main.tf": root("db", "", "a")["live/db/main.tf"] +
+                     block("import", "to = aws_ssm_parameter.a", "id = var.env")})
+        self.assertRegex(self.act("push", code=1), r"❗.*aws_ssm_parameter.a.*\[destroy-still-used\]")
+        self.assertNotIn("applying", self.shell("git ls-remote --tags origin"))
+
     def test_a_failed_apply_in_dev_stops_prod_and_no_example_is_deployed(self):
         def runs(command):
             return block('resource "terraform_data" "a"', block('provisioner "local-exec"', f'command = "{command}"'))
