@@ -151,6 +151,7 @@ class Histories(Roots):
         self.approve()
         page = self.out("show", "-html", "changes")
         self.assertIn("3 creates have no rule", page)
+        self.assertIn('one root has both"', page)
         self.assertRegex(page, r'"preflight":{"mode":"(?!off)')
 
     def test_histories(self):
