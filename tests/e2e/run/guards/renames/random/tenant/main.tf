@@ -1,0 +1,5 @@
+resource "random_uuid" "this" {}
+
+resource "random_pet" "this" {
+  keepers = { tenant = random_uuid.this.result }
+}
