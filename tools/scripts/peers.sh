@@ -30,7 +30,7 @@ node_programs=(
 )
 providers=(
   random=3.9.0 tls=4.3.0 local=2.9.0 null=3.3.0 time=0.14.0 archive=2.8.0 external=2.4.0 consul=2.23.0
-  vault=5.9.0 postgresql=1.26.0 aws=6.46.0 kubernetes=3.1.0 google=7.33.0 azurerm=4.74.0
+  vault=5.9.0 postgresql=1.26.0 aws=6.46.0 kubernetes=3.1.0 google=7.33.0 azurerm=4.74.0 dns=3.5.0
 )
 # conda-forge files every provider under `hashicorp`. The mirror has the namespaces of the registry.
 declare -A namespaces=([postgresql]=cyrilgdn)
@@ -39,7 +39,7 @@ tier_terraform=(
   vault consul nvim provider-{consul,vault,postgresql,aws}
 )
 tier_services=(
-  sarif-schema terragrunt weed azurite-blob code-server provider-{google,azurerm,kubernetes}
+  sarif-schema terragrunt weed azurite-blob code-server provider-{google,azurerm,kubernetes,dns}
 )
 
 die() { printf 'peers: %s\n' "$*" >&2; exit 1; }
