@@ -1,12 +1,14 @@
 #include "frontend/settings/rule_reader.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 #include <llvm/ADT/SmallVector.h>
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/check.h"
+#include "ir/program/program.h"
 
 namespace pravo::settings {
 
@@ -146,9 +148,25 @@ void read_nested_blocks(BlockReader& block, const Variables& variables, Prefligh
   }
 }
 
+// Each NAME of a `provider.NAME`.
+std::vector<std::string> settings_read_by(const Program& program) {
+  std::set<std::string> out;
+  const ModuleBody& body = program.body(ModuleId(0));
+  for (uint32_t i = 0; i < body.insts.size(); ++i) {
+    if (body.inst(InstId(i)).kind != OpKind::Attr) continue;
+    const Inst& object = body.inst(body.operand(InstId(i), 0));
+    if (object.kind == OpKind::Variable && program.text(NameId(object.payload)) == "provider")
+      out.emplace(program.text(NameId(body.inst(InstId(i)).payload)));
+  }
+  return {out.begin(), out.end()};
+}
+
 void read_must_not_exist(BlockReader& block, const Variables& variables, PreflightRule& rule) {
   read_look_up(block, variables, rule);
-  rule.import_id = block.expression("import_id", block.has("data") ? with_found(variables) : variables);
+  Variables of_id = variables;
+  of_id.emplace_back(block.has("data") ? "found" : "provider");
+  rule.import_id = block.expression("import_id", of_id);
+  if (rule.import_id) rule.settings = settings_read_by(*rule.import_id.program);
   rule.condition = block.expression("exists", with_found(variables));
   rule.global = block.flag("global", false);
   rule.taken = block.pattern("taken");

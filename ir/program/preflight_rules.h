@@ -80,8 +80,10 @@ struct PreflightRule {
   std::string missing;  // regular expression: errors that mean "not found"
 
   RuleExpression import_id;
-  bool global = false;  // a name is unique across locations
-  std::string taken;    // regular expression: errors that suggest another owner
+  std::vector<std::string> settings;  // of the provider, which `import_id` reads as `provider.NAME`
+  bool is_guess = false;              // nobody has said that a create fails if the name is taken
+  bool global = false;                // a name is unique across locations
+  std::string taken;                  // regular expression: errors that suggest another owner
 
   // Prefixes of the only types of its provider whose changes may remove unmanaged contents; nothing: any may.
   std::optional<std::vector<std::string>> emptied_by;

@@ -8,10 +8,11 @@ namespace pravo::preflight {
 namespace {
 
 // Null if a required attribute is not set.
-Value identity_of(const SchemaBlock& schema, const Value& object) {
+Value identity_of(const SchemaBlock& schema, const Value& object, const Value& settings) {
   std::vector<std::pair<Str, Value>> entries;
   for (const SchemaAttribute& attribute : schema.attributes) {
-    const Value* argument = object.find(attribute.name);
+    const Value* argument = settings.find(attribute.name);
+    if (argument == nullptr) argument = object.find(attribute.name);
     const bool set = argument != nullptr && !argument->is_null() &&
                      !(argument->kind() == ValueKind::String && argument->as_string().empty());
     Result<Value> value = convert(set ? *argument : Value(), attribute.type);
@@ -33,10 +34,20 @@ void key_from_identity(const SchemaBlock& schema, Claim& claim) {
       (attribute.required ? claim.key : claim.location) += key_text(*part);
 }
 
-std::optional<Claim> find_claim(const BoundRule& rule, const Subject& subject, const TargetValue& name, Scope& scope) {
+// Claims are compared within one provider configuration, and also where its settings are not known.
+Value placeholder_settings(const PreflightRule& rule) {
+  std::vector<std::pair<Str, Value>> out;
+  for (const std::string& name : rule.settings) out.emplace_back(Str(name), Value::string(name));
+  return Value::object(std::move(out));
+}
+
+std::optional<Claim> claim_in_scope(const BoundRule& rule, const Subject& subject, const TargetValue& name,
+                                    Scope& scope) {
   Claim claim{name};
   if (!name.value.is_wholly_known()) return claim;
-  if (rule.identity != nullptr) claim.identity = identity_of(rule.identity->block, subject.planned);
+  if (rule.identity != nullptr)
+    claim.identity = identity_of(rule.identity->block, subject.planned,
+                                 subject.provider.is_null() ? Value::empty_object() : subject.provider);
   Value key;
   if (rule.derived) {
     if (claim.identity.is_null()) return std::nullopt;
@@ -73,6 +84,23 @@ std::optional<Claim> find_claim(const BoundRule& rule, const Subject& subject, c
   return claim;
 }
 
+std::optional<Claim> find_claim(const BoundRule& rule, const Subject& subject, const TargetValue& name, Scope& scope) {
+  if (rule->settings.empty()) return claim_in_scope(rule, subject, name, scope);
+  Subject anywhere = subject;
+  anywhere.provider = placeholder_settings(*rule.rule);
+  Scope of_key(anywhere, name.value);
+  std::optional<Claim> claim = claim_in_scope(rule, anywhere, name, of_key);
+  if (!claim || !claim->known) return claim;
+  const bool has_all = subject.provider.is_compound() && subject.provider.length() == rule->settings.size();
+  const std::optional<Claim> here = has_all ? claim_in_scope(rule, subject, name, scope) : std::nullopt;
+  claim->lacks_setting = !here || !here->known;
+  if (here && here->known) {
+    claim->id = here->id;
+    claim->identity = here->identity;
+  }
+  return claim;
+}
+
 }  // namespace
 
 ClaimResult claim_of(const BoundRule& rule, const Subject& subject) {
@@ -104,7 +132,7 @@ std::optional<Claim> claim_of_existing(const TypeRules& rules, const Value& obje
 
 std::string name_text(const Claim& claim, const Subject& subject, std::string_view provider) {
   const Value parts = Value::tuple({claim.name.value, claim.id, claim.identity, claim.arguments, subject.location()});
-  if (!claim.known || any(parts.deep_marks())) return "";
+  if (!claim.known || claim.lacks_setting || any(parts.deep_marks())) return "";
   return claim.recorded_key + (claim.location.empty() ? "" : " in " + claim.location) + " of " + std::string(provider);
 }
 

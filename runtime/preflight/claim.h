@@ -20,6 +20,7 @@ struct Claim {
   std::string location{};  // empty: none, or the name is global
   // `key` before the rule's own `key` normalizes it. Journals of earlier releases have this form.
   std::string recorded_key{};
+  bool lacks_setting = false;  // `id` or `identity` is incomplete, so the object cannot be read
 };
 
 struct ClaimResult {

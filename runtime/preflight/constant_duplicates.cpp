@@ -66,9 +66,14 @@ class DuplicateSearch {
   }
 
   void add(const EvaluatedInstance& instance) {
-    if (const TypeRules* rules = instance.provider == passes::kNoConfig ? nullptr : rules_of(*instance.info))
-      claim(*instance.body, *instance.info, *rules, instance.provider, instance.address,
-            [&](InstId /*argument*/, std::string_view name) { return *instance.config.find(name); });
+    const TypeRules* rules = instance.provider == passes::kNoConfig ? nullptr : rules_of(*instance.info);
+    if (rules == nullptr || !instance.config.is_keyed()) return;
+    const Value config = instance.place == nullptr
+                             ? instance.config
+                             : with_origins(instance.config, *instance.place).value_or(instance.config);
+    claim(
+        *instance.body, *instance.info, *rules, instance.provider, instance.address,
+        [&](InstId /*argument*/, std::string_view name) { return *config.find(name); }, instance.config);
   }
 
  private:
@@ -128,7 +133,8 @@ class DuplicateSearch {
   }
 
   void claim(const ModuleBody& body, const ResourceInfo& info, const TypeRules& rules, passes::ConfigIndex config,
-             const InstanceAddress& address, llvm::function_ref<Value(InstId, std::string_view)> evaluate) {
+             const InstanceAddress& address, llvm::function_ref<Value(InstId, std::string_view)> evaluate,
+             const Value& shown = {}) {
     const BoundRule& rule = *rules.unique();
     const InstId written = body.operand(info.inst, 0);
     if (body.inst(written).kind != OpKind::Object) return;
@@ -149,7 +155,9 @@ class DuplicateSearch {
     for (uint32_t i = 0; i < fields.size(); ++i)
       arguments.emplace_back(Str(program_.text(fields[i])), is_target(i) ? target : argument(i));
     const Subject subject = configured_subject(rules, *rule.rule, Value::object(std::move(arguments)));
-    const std::optional<Claim> claim = claim_of(rule, subject).claim;
+    const ClaimResult result = claim_of(rule, subject);
+    const bool falls_back = !result.failure.empty() && rules.fallback;
+    const std::optional<Claim> claim = falls_back ? claim_of(*rules.fallback, subject).claim : result.claim;
     if (!claim || !claim->known) return;
     if (listed_ != nullptr) {
       const std::string provider = config == passes::kNoConfig ? "" : (*configs_)[config].name;
@@ -158,10 +166,12 @@ class DuplicateSearch {
     }
     const auto [first, fresh] = claims_.try_emplace({config, claim->key, claim->location}, Claimant{address, range});
     if (fresh || !reported_.emplace(range.file.index, range.begin).second) return;
-    Diagnostic d = Finding{rule, subject, address, claim->name.value, range}.duplicate(
-        first->second.address.to_string(), first->second.range);
+    const std::vector<TargetValue> names = target_values(shown, *rule.target);
+    Diagnostic d = Finding{rule, subject, address,
+                           names.size() == 1 && names[0].value.is_unknown() ? names[0].value : claim->name.value, range}
+                       .duplicate(first->second.address.to_string(), first->second.range);
     // Two imports of one object can be applied.
-    if (rule->only_warns || settings_.mode == PreflightMode::Warn || may_be_imported(address))
+    if (rule->only_warns || falls_back || settings_.mode == PreflightMode::Warn || may_be_imported(address))
       d.severity = Severity::Warning;
     diags_.add(std::move(d));
   }

@@ -25,6 +25,7 @@ Diagnostic make_diagnostic(SourceRange range, Row row, const Args&... args) {
 
 std::string shown_value(const Value& value) {
   if (any(value.deep_marks())) return "(sensitive value)";
+  if (value.is_unknown()) return "(known after apply)";
   return fmt::format("`{}`", runtime::visible_line(value.kind() == ValueKind::String ? std::string(value.as_string())
                                                                                      : debug_string(value)));
 }
@@ -106,14 +107,15 @@ Diagnostic finished(const Finding& finding, Diagnostic d, bool own_message = tru
 }  // namespace
 
 Diagnostic Finding::already_exists(const Claim& claim, const Value& found) const {
-  Diagnostic d = make_diagnostic(range, diag::AlreadyExists, named_object(*this));
+  Diagnostic d = rule->is_guess ? make_diagnostic(range, diag::NameInUse, named_object(*this))
+                                : make_diagnostic(range, diag::AlreadyExists, named_object(*this));
   const Value id = import_id_of(rule, subject, claim, found);
   const bool importable = id.kind() == ValueKind::String || !claim.identity.is_null();
   d.help = importable ? std::string(kImportsAreShared) + adoption_help(address, id, claim.identity)
                       : "choose another name, or import the object";
   if (importable && any(id.deep_marks() | claim.identity.deep_marks()))
     d.notes.push_back({{}, R"(the name is sensitive, so "..." stands for it below)"});
-  if (rule->only_warns && subject.action != "update")
+  if (rule->only_warns && !rule->is_guess && subject.action != "update")
     d.notes.push_back({{}, "the create may fail, or take over the existing object"});
   return finished(*this, std::move(d));
 }

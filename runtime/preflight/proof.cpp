@@ -50,7 +50,7 @@ bool shows_other_name(const BoundRule& rule, const Claim& claim, const Value& fo
   if (name.kind() != ValueKind::String) return false;
   // An attribute of a data source may be called like the target and mean something else.
   if (!claim.arguments.is_null() && !has_name(claim.arguments, *rule.target, name, false)) return false;
-  return !has_name(found, *rule.target, name, true);
+  return !has_name(found, *rule.target, name, !rule->is_guess || rule.derived);
 }
 
 // A read of a name may answer with the object that encloses it, so the list of all names decides.
@@ -79,19 +79,26 @@ Request claim_request(const BoundRule& rule, const Subject& subject, const Claim
   Request request = plain_request(rule, *subject.rules, claim);
   request.missing = rule->missing;
   request.taken = rule->taken;
+  request.is_probe = rule->is_guess && !rule.derived;
   if (rule->listing) {
     const Value listing = Scope(subject, claim.name.value).arguments(rule, rule->listing);
     if (listing.is_wholly_known()) request.listing = listing.without_deep_marks();
   }
-  if ((rule->built_in && !rule.derived) || rule->nests || rule->condition ||
-      claim.name.value.kind() != ValueKind::String)
-    return request;
-  for (const std::string_view mark : kDecoyMarks) {
-    const std::optional<Claim> decoy = claim_of_name(rule, with_decoy_name(subject, claim, mark));
-    if (!decoy || decoy->key == claim.key) break;
-    request.decoys.push_back(plain_request(rule, *subject.rules, *decoy));
-  }
+  // A DNS zone with a wildcard, for one, answers for any name.
+  const bool is_tested = rule->built_in && !(rule->only_warns && rule->data.empty());
+  if (is_tested || rule->nests || rule->condition) return request;
+  for (const std::string_view mark : kDecoyMarks)
+    if (std::optional<Request> decoy = decoy_request(rule, subject, claim, mark))
+      request.decoys.push_back(std::move(*decoy));
   return request;
+}
+
+std::optional<Request> decoy_request(const BoundRule& rule, const Subject& subject, const Claim& claim,
+                                     std::string_view mark) {
+  if (claim.name.value.kind() != ValueKind::String) return std::nullopt;
+  const std::optional<Claim> decoy = claim_of_name(rule, with_decoy_name(subject, claim, mark));
+  if (!decoy || decoy->key == claim.key) return std::nullopt;
+  return plain_request(rule, *subject.rules, *decoy);
 }
 
 Proof proof_of(const BoundRule& rule, const Subject& subject, const Claim& claim, Answer answer) {

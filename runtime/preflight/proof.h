@@ -10,6 +10,10 @@ namespace pravo::preflight {
 // has decoys.
 Request claim_request(const BoundRule& rule, const Subject& subject, const Claim& claim);
 
+// The same for a name that nobody has. Nothing if the name is no text, or does not decide what is read.
+std::optional<Request> decoy_request(const BoundRule& rule, const Subject& subject, const Claim& claim,
+                                     std::string_view mark);
+
 struct Proof {
   Answer answer;                      // `Found` only if it shows the claimed object, and `Absent` for all that means so
   std::string failure{};              // of the rule's `exists`

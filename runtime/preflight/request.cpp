@@ -31,7 +31,7 @@ std::string without_request_text(std::string text, const Request& request) {
 
 Answer failure_of(const provider::Messages& messages, const Request& request) {
   static const RE2 kDenied(
-      R"((?i)access ?denied|unauthori[sz]ed|not authori[sz]ed|forbidden|permission.denied|auth(orization)?(error|fail))"
+      R"((?i)access ?denied|unauthori[sz]ed|not authori[sz]ed|forbidden|permission.denied|auth(orization|entication)? ?(error|fail))"
       R"(|(status ?code|error|status)[:=]? ?40[13]\b|credentials|expired ?token|token (is|has) expired)");
   static const RE2 kThrottled(
       R"((?i)throttl|rate ?(limit ?)?exceeded|RequestLimitExceeded|too ?many ?requests|SlowDown|(code|error):? 429\b)");
@@ -42,7 +42,7 @@ Answer failure_of(const provider::Messages& messages, const Request& request) {
   for (const provider::Message& message : messages) {
     if (message.timed_out) return {Answer::Kind::TimedOut};
     // The provider itself broke down or was stopped.
-    if (message.own_summary) return {Answer::Kind::Unreachable};
+    if (message.own_summary) return {Answer::Kind::Unreachable, {}, message.summary};
     if (message.severity == Severity::Error) out.error += fmt::format("{}\n{}\n", message.summary, message.detail);
   }
   const std::string text = without_request_text(out.error, request);

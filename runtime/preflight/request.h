@@ -25,8 +25,9 @@ struct Request {
   // The same request for names that nobody has: the name with each of kDecoyMarks. Made only if this one finds
   // something.
   std::vector<Request> decoys{};
-  Value listing{};      // arguments of a second read of the data source, which lists the names that nest; null: none
-  std::string taken{};  // as in the rule
+  Value listing{};        // arguments of a second read of the data source, which lists the names that nest; null: none
+  std::string taken{};    // as in the rule
+  bool is_probe = false;  // its id is a guess
 
   // The same for equal requests.
   std::string key() const;
@@ -56,7 +57,7 @@ struct Answer {
   // What was read, with the schema's marks if it is of a data source. It may hold unmarked secrets. Empty after a late
   // error.
   Value found{};
-  std::string error{};  // the provider's text may quote what it read, so it is only matched and never shown
+  std::string error{};  // the provider's text, which must be redacted before it is shown
   Value listed{};       // by Request::listing; null if that failed
 
   // Whether the answer is an error with a text that a regular expression finds. An empty one finds nothing.

@@ -1,22 +1,33 @@
 #include "runtime/preflight/rule_book.h"
 
+#include <fmt/format.h>
 #include <algorithm>
 
 namespace pravo::preflight {
 
 namespace {
 
-// The attribute that names an object, if all that its identity requires can be read from the configuration.
-const SchemaAttribute* derivable_name(const Schema& resource, const Schema* identity) {
-  if (identity == nullptr) return nullptr;
-  const SchemaAttribute* name = nullptr;
+struct DerivedName {
+  const SchemaAttribute* name = nullptr;  // null: the configuration does not tell the identity
+  std::vector<std::string> settings{};    // the attributes that the provider's configuration has
+};
+
+DerivedName derivable_name(const ProviderSchema& provider, const Schema& resource, const Schema* identity) {
+  DerivedName out;
+  if (identity == nullptr) return out;
   for (const SchemaAttribute& attribute : identity->block.attributes) {
     if (!attribute.required) continue;
     // The older SDK declares `id` as optional in every type.
-    if (attribute.name == "id" || !is_configurable(resource.block, attribute.name)) return nullptr;
-    if (name == nullptr || name->name != "name") name = &attribute;
+    if (attribute.name != "id" && is_configurable(resource.block, attribute.name)) {
+      if (out.name == nullptr || out.name->name != "name") out.name = &attribute;
+    } else if (const SchemaAttribute* setting = provider.provider.attribute(attribute.name);
+               setting != nullptr && setting->type == Type::string()) {
+      out.settings.push_back(attribute.name);
+    } else {
+      return {};
+    }
   }
-  return name;
+  return out;
 }
 
 Type without_sequences(Type type) {
@@ -56,15 +67,25 @@ const TypeRules& RuleBook::of(const ProviderSchema* provider, std::string_view t
   return found != known.end() ? found->second : known.emplace(type, bind(provider, type)).first->second;
 }
 
+PreflightRule& RuleBook::derive(std::string_view type, std::string_view argument) {
+  PreflightRule& rule = derived_.emplace_back();
+  rule.kind = PreflightRule::Kind::MustNotExist;
+  rule.name = type;
+  rule.built_in = true;
+  rule.only_warns = true;  // many creates overwrite what exists
+  rule.targets.push_back({std::string(type), {std::string(argument)}, {}});
+  return rule;
+}
+
 TypeRules RuleBook::bind(const ProviderSchema* provider, std::string_view type) {
   TypeRules out;
   const Schema* identity = nullptr;
-  const SchemaAttribute* name = nullptr;
+  DerivedName derived;
   if (provider != nullptr) {
     out.schema = provider->resources.find(type);
     if (out.schema == nullptr) return out;
     identity = provider->identities.find(type);
-    name = derivable_name(*out.schema, identity);
+    derived = derivable_name(*provider, *out.schema, identity);
   }
   const std::string_view prefix = type.substr(0, type.find('_'));
   if (const auto late = settings_.late_errors.find(prefix); late != settings_.late_errors.end())
@@ -83,21 +104,33 @@ TypeRules RuleBook::bind(const ProviderSchema* provider, std::string_view type) 
         bound.imported = provider->resources.find(rule.import_type);
         if (bound.imported == nullptr && !rule.import_type.empty()) continue;
       }
-      if (name != nullptr && rule.data.empty() && !rule.import_id) bound.identity = identity;
+      if (derived.name != nullptr && derived.settings.empty() && rule.data.empty() && !rule.import_id)
+        bound.identity = identity;
       (rule.checks_destroy()  ? out.destroy_rules
        : rule.lists_members() ? out.listing_rules
                               : out.rules)
           .push_back(bound);
     }
-  if (name != nullptr && out.unique() == nullptr && !settings_.underived.contains(type)) {
-    PreflightRule& rule = derived_.emplace_back();
-    rule.kind = PreflightRule::Kind::MustNotExist;
-    rule.name = type;
-    rule.built_in = true;
-    rule.only_warns = true;  // many creates overwrite what exists
-    rule.targets.push_back({std::string(type), {name->name}, {}});
-    out.rules.push_back({&rule, rule.targets.data(), nullptr, identity, true});
+  if (out.schema == nullptr || settings_.underived.contains(type)) return out;
+  if (derived.name != nullptr) {
+    PreflightRule& rule = derive(type, derived.name->name);
+    rule.is_guess = !derived.settings.empty();
+    rule.settings = std::move(derived.settings);
+    const BoundRule bound{&rule, rule.targets.data(), nullptr, identity, true};
+    if (out.unique() == nullptr)
+      out.rules.push_back(bound);
+    else if ((*out.unique())->built_in && rule.settings.empty())
+      out.fallback = bound;
   }
+  if (out.unique() != nullptr) return out;
+  const std::string own_name = fmt::format("{}_name", type.substr(type.rfind('_') + 1));
+  for (const std::string_view argument :
+       {std::string_view("uid"), std::string_view("name"), std::string_view(own_name)})
+    if (is_configurable(out.schema->block, argument)) {
+      PreflightRule& rule = derive(type, argument);
+      rule.is_guess = true;
+      out.probes.push_back({&rule, rule.targets.data()});
+    }
   return out;
 }
 

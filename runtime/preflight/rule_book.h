@@ -32,6 +32,10 @@ struct TypeRules {
   std::string late_errors{};               // as in PreflightSettings
   std::vector<BoundRule> destroy_rules{};  // these two are not in `rules`
   std::vector<BoundRule> listing_rules{};
+  // From the identity, for an object that leaves to its provider what the built-in rule needs, such as its region.
+  std::optional<BoundRule> fallback{};
+  // Without a `must_not_exist` rule, the arguments that may be an import id. They identify nothing.
+  std::vector<BoundRule> probes{};
 
   // The `must_not_exist` rule, or null.
   const BoundRule* unique() const;
@@ -46,6 +50,7 @@ class RuleBook {
 
  private:
   TypeRules bind(const ProviderSchema* provider, std::string_view type);
+  PreflightRule& derive(std::string_view type, std::string_view argument);
 
   const PreflightSettings& settings_;
   std::map<const ProviderSchema*, std::map<std::string, TypeRules, std::less<>>> types_;

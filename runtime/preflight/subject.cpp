@@ -7,6 +7,7 @@
 #include "ir/value/convert.h"
 #include "runtime/interp/standalone.h"
 #include "runtime/plan/rules.h"
+#include "runtime/support/digest.h"
 
 namespace pravo::preflight {
 
@@ -95,6 +96,23 @@ Subject configured_subject(const TypeRules& rules, const PreflightRule& rule, co
   return {&rules, Value::object(std::move(arguments)).with_marks(config.marks())};
 }
 
+std::optional<Value> with_origins(const Value& planned, const runtime::ValuePlace& config) {
+  std::vector<Value> arguments(planned.elements().begin(), planned.elements().end());
+  bool has_any = false;
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    if (!arguments[i].is_unknown()) continue;
+    const runtime::ValuePlace origin = find_origin(config.attribute(planned.key(i).view()));
+    if (origin.inst().kind != OpKind::Resource && origin.inst().kind != OpKind::Data) continue;
+    std::string text = fmt::format("{} {} {}", origin.module->path->text(), origin.id.index, origin.row);
+    for (const InstanceKey& key : origin.selected) text += key.to_string();
+    // Only letters and digits pass every rule's normalization unchanged.
+    arguments[i] = Value::string(runtime::sha256_hex(text));
+    has_any = true;
+  }
+  return has_any ? std::optional(Value::object(planned.keys(), std::move(arguments)).with_marks(planned.marks()))
+                 : std::nullopt;
+}
+
 std::vector<TargetValue> target_values(const Value& object, const RuleTarget& target) {
   std::vector<TargetValue> out;
   Path path;
@@ -129,6 +147,7 @@ Value Scope::evaluate(const RuleExpression& expression) {
                                              {Str("self"), subject_.planned},
                                              {Str("old"), subject_.prior},
                                              {Str("action"), Value::string(subject_.action)},
+                                             {Str("provider"), subject_.provider},
                                              {Str("found"), found_}}));
 }
 

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/interp/value_origin.h"
 #include "runtime/plan/change.h"
 #include "runtime/preflight/rule_book.h"
 
@@ -19,6 +20,7 @@ struct Subject {
   std::string_view action = "create";
   bool own_location = false;                       // its configuration sets the location argument
   std::map<const RuleTarget*, Value> documents{};  // the known parts of unknown policies
+  Value provider{};                                // those of PreflightRule::settings that are known
 
   // Null if the type has none, or it is not set.
   Value location() const;
@@ -31,6 +33,10 @@ Subject subject_of(const TypeRules& rules, const runtime::InstanceChange& change
 Subject destroyed_subject(const TypeRules& rules, const runtime::InstanceChange& change);
 // For a check without a plan. `config` is as it is written, and what `rule` reads beyond it is null.
 Subject configured_subject(const TypeRules& rules, const PreflightRule& rule, const Value& config);
+
+// For comparisons of names: each unknown argument that is an attribute of another instance gets a text that stands for
+// that attribute. Nothing if there is no such argument.
+std::optional<Value> with_origins(const Value& planned, const runtime::ValuePlace& config);
 
 struct TargetValue {
   Path path;

@@ -45,7 +45,7 @@ void refuse_name(const PreflightRule& rule, SourceRange range, std::string_view 
 void try_expressions(const BoundRule& rule, const Schema& schema, const Type& type, Diagnostics& diags) {
   const TypeRules rules{&schema, nullptr, {}};
   const Value object = unknown_attributes(schema.block);
-  const Subject subject{&rules, object, object};
+  const Subject subject{.rules = &rules, .planned = object, .prior = object, .provider = Value::unknown()};
   Scope scope(subject, Value::unknown(type));
   scope.set_found(rule.data != nullptr ? unknown_attributes(rule.data->block) : object);
   for (const RuleExpression* expression : {&rule->message, &rule->import_id, &rule->key})

@@ -98,7 +98,8 @@ class ApplyWalk : public Walk {
   ApplyResult& result_;
   StateRecorder state_;
   Provisioners provisioners_{{context_, plan_.review, diags_, *this, host_, scheduler_, reporter_, withheld_, state_}};
-  preflight::ApplyPhase preflight_{{context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_}};
+  preflight::ApplyPhase preflight_{
+      {context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_, reporter_}};
   std::unordered_map<std::string, Planned> planned_;  // by address
   std::vector<Destroy> destroys_;                     // by DestroyId
   // As in Terraform, an object that was just changed does not record what its `import` block refers to, so a targeted

@@ -62,7 +62,7 @@ class ContentsWalk : public Walk {
  public:
   ContentsWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan)
       : Walk(context, providers, diags, plan, WalkKind::Apply),
-        checker_({context, plan, providers, scheduler_, dependencies_, metas_, diags}, true, true) {}
+        checker_({context, plan, providers, scheduler_, dependencies_, metas_, diags, reporter_}, true, true) {}
 
   void read(std::deque<Container>& containers) {
     if (checker_.runs_provisioners()) containers.clear();

@@ -39,14 +39,16 @@ void fail_preflight_warnings(const PlanOptions& options, Plan& plan, Diagnostics
   std::set<std::pair<std::string, std::string>> failed;  // address and rule
   std::set<std::string> creates;
   for (PreflightResult& result : plan.preflight.checks) {
-    if (result.status != PreflightStatus::Warned) continue;
+    const auto has_finding = [&](DiagnosticKind kind) {
+      return std::ranges::any_of(diags.all(), [&](const Diagnostic& d) {
+        return d.kind == kind && d.address == result.address && d.subject == result.rule;
+      });
+    };
+    if (result.status != PreflightStatus::Warned || has_finding(diag::NameInUse.kind)) continue;
     if (const auto address = plan.addresses().parse_instance(result.address)) {
       const auto change = std::ranges::find(plan.changes, *address, &InstanceChange::address);
       const bool is_takeover =
-          change != plan.changes.end() && change->action == Action::Create &&
-          std::ranges::any_of(diags.all(), [&](const Diagnostic& d) {
-            return d.kind == diag::AlreadyExists.kind && d.address == result.address && d.subject == result.rule;
-          });
+          change != plan.changes.end() && change->action == Action::Create && has_finding(diag::AlreadyExists.kind);
       if (options.allows_destroy(*address) || (is_takeover && takes_over_own_setting(plan, *change))) continue;
       if (is_takeover) creates.insert(result.address);
     }

@@ -90,7 +90,8 @@ class PlanWalk : public Walk {
       context_,     options_,   builder_, *this,      selection_,   providers_,
       interpreter_, scheduler_, tasks_,   instances_, completion_,  reporter_,
       metas_,       diags_,     quirks_,  upstream_,  round_reads_, traits_of(context_.program).path_addresses};
-  const preflight::WalkParts check_parts_{context_, plan_, parts_.registry, scheduler_, dependencies_, metas_, diags_};
+  const preflight::WalkParts check_parts_{context_,      plan_,  parts_.registry, scheduler_,
+                                          dependencies_, metas_, diags_,          reporter_};
 
   // Each component uses only those above it, except through a callback.
   preflight::PlanPhase preflight_{check_parts_, providers_, options_};
@@ -270,7 +271,8 @@ bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated
       on_demand_ ? missed_object_ : imported != kNoNode && config_of(imported) == configs_.block_of(index);
   if (has_inputs && is_final && !requires_known(index, evaluated)) return false;
   preflight_.provider_configured(config.name, evaluated.value);
-  if (const auto server = options_.upstream == nullptr ? std::nullopt : hash_of_server(evaluated.value))
+  if (const auto server =
+          options_.upstream == nullptr && options_.listing == nullptr ? std::nullopt : hash_of_server(evaluated.value))
     builder_.set_server(config.recorded + config.key.to_string(), *server);
   if (!has_inputs) return true;
   const std::optional<Value> prior = prior_provider_config(config, *evaluated.schema, plan_.prior);

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "runtime/exec/preflight/checker.h"
+#include "runtime/plan/secret_flow.h"
 #include "runtime/preflight/recorded_claims.h"
 #include "runtime/preflight/same_object.h"
 
@@ -44,6 +45,9 @@ std::string deleted_of_other_type(const WalkParts& walk, const runtime::Instance
 
 void Checker::check_claim(Inspection& inspection, const BoundRule& rule) {
   const ClaimResult result = claim_of(rule, inspection.subject);
+  if (const std::optional<BoundRule>& fallback = inspection.subject.rules->fallback;
+      !result.failure.empty() && fallback && !rule.derived)
+    return check_claim(inspection, *fallback);
   if (!result.failure.empty()) return report_invalid({inspection, rule, {}}, result.failed_at, result.failure);
   if (!result.claim) return;
   const Claim& claim = *result.claim;
@@ -51,8 +55,10 @@ void Checker::check_claim(Inspection& inspection, const BoundRule& rule) {
   const std::optional<Claim> own = claim_of_existing(*inspection.subject.rules, inspection.change->before);
   // An update claims a name only if it renames the object.
   if (inspection.change->action == Action::Update && (!own || !claim.known || own->key == claim.key)) return;
+  // The apply does not know the settings of a provider.
+  if (!claim.known && (is_claimed_twice_by_origin(c) || !rule->settings.empty())) return;
   if (!claim.known) return wait_for_apply(c, kUnknownValue);
-  if (is_claimed_twice(c, claim) || is_within_new_name(c)) return;
+  if (is_claimed_twice(c, claim) || is_within_new_name(c) || claim.lacks_setting) return;
   if (own && own->key == claim.key && own->location == claim.location) {
     if (inspection.change->action == Action::DeleteThenCreate) return record(c, Status::Passed);
     if (refreshed_ && inspection.provider != nullptr) return report(c, finding(c).created_before_destroy());
@@ -62,6 +68,46 @@ void Checker::check_claim(Inspection& inspection, const BoundRule& rule) {
     if (!proof.failure.empty() && !c.rule->built_in) return report_invalid(c, c.rule->condition.range, proof.failure);
     if (!judges_nested(c, claim, proof)) judge_claim(c, claim, proof.answer);
   });
+}
+
+void Checker::probe_name(Inspection& inspection) {
+  if (!freed_names_) {
+    freed_names_.emplace();
+    for (const runtime::InstanceChange& change : walk_.plan.changes)
+      if (is_destroy(change.action) || change.action == Action::Update)
+        for (const BoundRule& probe : rules_of(change).probes)
+          for (const TargetValue& name : target_values(change.before, *probe.target))
+            freed_names_->emplace(probe.target->type, runtime::scalar_text(name.value));
+  }
+  for (const BoundRule& probe : inspection.subject.rules->probes) {
+    const std::optional<Claim> claim = claim_of_name(probe, inspection.subject);
+    if (!claim) continue;
+    if (freed_names_->contains({probe.target->type, runtime::scalar_text(claim->name.value)})) return;
+    const Case c{inspection, probe, claim->name};
+    // That nothing is found proves nothing, since the name may be no id at all.
+    return ask(c, claim_request(probe, inspection.subject, *claim), [this, c, claim = *claim](const Answer& answer) {
+      const Answer proved = proof_of(c.rule, c.inspection.subject, claim, answer).answer;
+      if (proved.kind == Answer::Kind::Found && proved.found.length() > 0)
+        warn(c, finding(c).already_exists(claim, proved.found));
+    });
+  }
+}
+
+// The error for a made-up name cannot quote an object.
+void Checker::ask_for_reason(const Case& c, const Claim& claim) {
+  std::optional<Request> request = decoy_request(c.rule, c.inspection.subject, claim, kDecoyMarks.front());
+  if (!request || std::exchange(has_asked_for_reason_, true)) return;
+  ask(c, std::move(*request), [this, c](const Answer& answer) {
+    if (answer.kind == Answer::Kind::Error && !answer.is_absent(c.rule->missing)) note_error(c, answer);
+  });
+}
+
+bool Checker::is_claimed_twice_by_origin(const Case& c) {
+  if (!c.inspection.by_origin) return false;
+  Subject subject = c.inspection.subject;
+  subject.planned = *c.inspection.by_origin;
+  const std::optional<Claim> claim = claim_of(c.rule, subject).claim;
+  return claim && claim->known && is_claimed_twice(c, *claim);
 }
 
 bool Checker::is_claimed_twice(const Case& c, const Claim& claim) {
@@ -132,7 +178,10 @@ void Checker::judge_claim(const Case& c, const Claim& claim, const Answer& answe
   const Inspection& inspection = c.inspection;
   const bool found = answer.kind == Answer::Kind::Found;
   if (answer.kind == Answer::Kind::Absent) return record(c, Status::Passed);
-  if (!found && !answer.matches(c.rule->taken)) return record(c, Status::NotChecked, std::string(answer.reason()));
+  if (!found && !answer.matches(c.rule->taken)) {
+    if (answer.kind == Answer::Kind::Error && !answer.error.empty()) ask_for_reason(c, claim);
+    return record_unanswered(c, answer);
+  }
   const auto releasers = effects_.releasers(c.rule, claim, answer.found);
   if (std::ranges::any_of(
           releasers, [&](auto* other) { return effects_.frees_first(*other, *inspection.change, inspection.node); }))

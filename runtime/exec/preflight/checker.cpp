@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <array>
 
+#include <llvm/ADT/StringExtras.h>
 #include "ir/diagnostics/preflight.h"
 #include "runtime/exec/core/provider_words.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::preflight {
 
@@ -169,9 +171,9 @@ void Checker::read_contents(const Case& c, const std::function<void(const std::v
 }
 
 void Checker::ask_for_object(const Case& c, Request request, const OnRead& done) {
-  ask(c, std::move(request), [c, done](const Answer& answer) {
+  ask(c, std::move(request), [this, c, done](const Answer& answer) {
     if (answer.is_absent(c.rule->missing)) return done(nullptr);
-    if (answer.kind != Answer::Kind::Found) return record(c, Status::NotChecked, std::string(answer.reason()));
+    if (answer.kind != Answer::Kind::Found) return record_unanswered(c, answer);
     Scope scope(c.inspection.subject, c.target.value);
     // The error of an expression quotes only unmarked values.
     scope.set_found(answer.found.with_marks(MarkSet::Sensitive));
@@ -217,6 +219,21 @@ void Checker::record(const Case& c, Status status, std::string message) {
     found->status = status;
     found->message = std::move(message);
   }
+}
+
+void Checker::record_unanswered(const Case& c, const Answer& answer) {
+  record(c, Status::NotChecked, std::string(answer.reason()));
+  // Any other error may come from what the provider has read, and quote a stranger's secret.
+  if (answer.kind != Answer::Kind::Error) note_error(c, answer);
+}
+
+void Checker::note_error(const Case& c, const Answer& answer) {
+  if (answer.error.empty() || provider_errors_.contains(answer.reason())) return;
+  std::string text = answer.error;
+  walk_.reporter.redact(text, c.inspection.subject.planned);
+  llvm::SmallVector<llvm::StringRef> words;
+  llvm::SplitString(text, words);
+  provider_errors_.emplace(answer.reason(), printable(llvm::join(words, " ")));
 }
 
 void Checker::wait_for_apply(const Case& c, std::string why) const {

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "runtime/exec/core/reporter.h"
 #include "runtime/exec/preflight/member_listing.h"
 #include "runtime/exec/preflight/plan_effects.h"
 #include "runtime/exec/preflight/related_objects.h"
@@ -27,6 +28,7 @@ struct WalkParts {
   runtime::RecordedDependencies& dependencies;
   runtime::ProviderMetas& metas;
   Diagnostics& diags;
+  runtime::Reporter& reporter;
 };
 
 // The checks of one create, replacement, update or destroy.
@@ -37,6 +39,7 @@ struct Inspection {
   provider::Provider* provider = nullptr;          // null: its configuration is not known yet
   passes::ConfigIndex config = passes::kNoConfig;  // the provider instance
 
+  std::optional<Value> by_origin{};                 // with_origins() of the planned object
   std::vector<runtime::PreflightResult> results{};  // one for each rule that applies
   std::vector<Diagnostic> findings{};
   size_t open_requests = 0;
@@ -52,12 +55,16 @@ class Checker {
   const TypeRules& rules_of(const runtime::InstanceChange& change);
   // Decides what needs no request and queues the rest. The inspection must stay where it is until all is answered.
   void check(Inspection& inspection, const BoundRule& rule);
+  // For a create without a name rule. It gets a verdict only if its name is in use.
+  void probe_name(Inspection& inspection);
   void list_members(Inspection& inspection, const BoundRule& rule, MemberListing& listing);
   // Or actions. Either may remove what stands in the way of a destroy.
   bool runs_provisioners();
   // In a plan of several roots: what other roots will have done before this one is applied.
   void set_earlier_changes(RelatedObjects::Changes changes) { earlier_ = std::move(changes); }
   RequestQueue& requests() { return requests_; }
+  // By the message of a check without an answer, what a provider has said about the first one. It is redacted.
+  const std::map<std::string, std::string, std::less<>>& provider_errors() const { return provider_errors_; }
 
  private:
   using Action = runtime::Action;
@@ -89,6 +96,8 @@ class Checker {
 
   // check_names.cpp
   void check_claim(Inspection& inspection, const BoundRule& rule);
+  void ask_for_reason(const Case& c, const Claim& claim);
+  bool is_claimed_twice_by_origin(const Case& c);
   bool is_claimed_twice(const Case& c, const Claim& claim);
   void judge_claim(const Case& c, const Claim& claim, const Answer& answer);
   bool is_within_new_name(const Case& c);
@@ -130,6 +139,8 @@ class Checker {
   SourceRange place_of(passes::NodeIndex node, const Path& path) const;
   Finding finding(const Case& c) const;
   static void record(const Case& c, runtime::PreflightStatus status, std::string message = {});
+  void record_unanswered(const Case& c, const Answer& answer);
+  void note_error(const Case& c, const Answer& answer);
   void wait_for_apply(const Case& c, std::string why) const;
   // With `may_change`, an earlier step of the apply may remove the cause: it is a warning and is checked again then.
   void report(const Case& c, Diagnostic d, bool may_change = false) const;
@@ -146,6 +157,9 @@ class Checker {
   RequestQueue requests_;
   std::map<std::tuple<passes::ConfigIndex, std::string, std::string>, Claimant> claimed_;
   std::set<const PreflightRule*> invalid_;
+  bool has_asked_for_reason_ = false;
+  std::map<std::string, std::string, std::less<>> provider_errors_;
+  std::optional<std::set<std::pair<std::string, std::string>>> freed_names_;  // with their types, for probes
 };
 
 }  // namespace pravo::preflight

@@ -7,6 +7,7 @@
 
 #include "ir/diagnostics/preflight.h"
 #include "runtime/exec/core/upstream_roots.h"
+#include "runtime/exec/preflight/provider_settings.h"
 #include "runtime/preflight/policy_documents.h"
 
 namespace pravo::preflight {
@@ -28,17 +29,20 @@ bool is_safe_to_create_twice(std::string_view provider) {
 }
 
 // One warning for each reason.
-void report_unchecked(auto row, const std::vector<PreflightResult>& results, Diagnostics& diags) {
+void report_unchecked(auto row, const std::vector<PreflightResult>& results, const Checker& checker,
+                      Diagnostics& diags) {
   std::map<std::string_view, std::set<std::string_view>> by_reason;
   for (const PreflightResult& result : results)
     if (result.status == PreflightStatus::NotChecked) by_reason[result.message].insert(result.address);
   for (const auto& [reason, addresses] : by_reason) {
     const size_t others = addresses.size() - 1;
-    diags.emit({}, row,
-               others == 0 ? fmt::format("`{}` was", *addresses.begin())
-                           : fmt::format("`{}` and {} other resource{} were", *addresses.begin(), others,
-                                         others == 1 ? "" : "s"),
-               reason);
+    auto warning = diags.emit({}, row,
+                              others == 0 ? fmt::format("`{}` was", *addresses.begin())
+                                          : fmt::format("`{}` and {} other resource{} were", *addresses.begin(), others,
+                                                        others == 1 ? "" : "s"),
+                              reason);
+    if (const auto said = checker.provider_errors().find(reason); said != checker.provider_errors().end())
+      warning.note({}, "the provider says: " + said->second);
   }
 }
 
@@ -61,6 +65,7 @@ PlanPhase::PlanPhase(const WalkParts& walk, runtime::ProviderLifetimes& provider
 void PlanPhase::provider_configured(const std::string& name, const Value& config) {
   if (!config.is_wholly_known()) unknown_providers_.insert(name);
   if (!checker_) return;
+  provider_configs_[name] = config;
   // The walk keeps the providers of the state until it has found the destroys, so this holds them little longer.
   const passes::ConfigIndex index = walk_.context.order->configs.find(name);
   if (config.is_wholly_known() && has_rules_for_old(walk_.context.order->configs.block_of(index)) &&
@@ -76,17 +81,37 @@ void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex nod
   const ResourceInfo& info = order.graph.info(node);
   const passes::ConfigIndex index = order.configs.instance(order.config_of(node), change.provider_key);
   // The provider of a test's mock is not running.
-  if (makes_object(change.action) && walk_.context.doubles == nullptr &&
-      providers_.running({index, false}).has_objects() && !is_safe_to_create_twice(info.provider_address))
-    remote_providers_.insert(change.provider);
+  const bool makes_remote_object = makes_object(change.action) && walk_.context.doubles == nullptr &&
+                                   providers_.running({index, false}).has_objects() &&
+                                   !is_safe_to_create_twice(info.provider_address);
+  if (makes_remote_object) remote_providers_.insert(change.provider);
   const TypeRules& rules = checker_->rules_of(info);
-  if (rules.rules.empty()) return;
   const bool known = !unknown_providers_.contains(order.configs[index].name);
+  const bool is_probed = makes_remote_object && known && !rules.probes.empty();
+  if (rules.rules.empty() && !is_probed) return;
   if (known && held_.insert(index).second) providers_.hold({index, false});
   Subject subject = subject_of(rules, change, config);
   add_policy_documents(subject, place);
-  inspections_.emplace(change.address, Inspection{nullptr, node, std::move(subject),
-                                                  known ? &providers_.running({index, false}) : nullptr, index});
+  const BoundRule* unique = rules.unique();
+  if (unique != nullptr && !(*unique)->settings.empty()) subject.provider = settings_for(*unique->rule, change, index);
+  std::optional<Value> by_origin = unique != nullptr ? with_origins(subject.planned, place) : std::nullopt;
+  Inspection& added = inspections_[change.address] = {nullptr,
+                                                      node,
+                                                      std::move(subject),
+                                                      known ? &providers_.running({index, false}) : nullptr,
+                                                      index,
+                                                      std::move(by_origin)};
+  if (is_probed) probed_.push_back(&added);
+}
+
+Value PlanPhase::settings_for(const PreflightRule& rule, const runtime::InstanceChange& change,
+                              passes::ConfigIndex config) {
+  const auto [found, is_new] = settings_.try_emplace({config, rule.settings});
+  if (is_new)
+    found->second =
+        provider_settings(rule.settings, change, provider_configs_[walk_.context.order->configs[config].name],
+                          walk_.context.environment, walk_.plan.prior);
+  return found->second;
 }
 
 bool PlanPhase::has_rules_for_old(passes::ConfigIndex config) {
@@ -137,13 +162,18 @@ void PlanPhase::check_all(runtime::PreflightResults& out) {
     walk_.context.observer->preflight_started(requests.size());
   requests.start();
   walk_.scheduler.run();
+  // Afterwards, so that a provider which a probe hangs or crashes has answered the rules.
+  for (Inspection* inspection : probed_)
+    if (inspection->change != nullptr) checker_->probe_name(*inspection);
+  requests.start();
+  walk_.scheduler.run();
   for (auto& [address, inspection] : inspections_) take_verdicts(inspection, out.checks, walk_.diags);
   for (Inspection& inspection : old_objects_) take_verdicts(inspection, out.checks, walk_.diags);
   if (walk_.context.stopping()) return;
   if (listing_ != nullptr)
-    report_unchecked(diag::MembersNotListed, out.checks, walk_.diags);
+    report_unchecked(diag::MembersNotListed, out.checks, *checker_, walk_.diags);
   else
-    report_unchecked(diag::PreflightNotChecked, out.checks, walk_.diags);
+    report_unchecked(diag::PreflightNotChecked, out.checks, *checker_, walk_.diags);
 }
 
 void PlanPhase::count_uncovered(runtime::PreflightResults& out) const {
@@ -226,7 +256,8 @@ runtime::PlannedName ApplyPhase::name_of(const runtime::InstanceChange& change, 
 }
 
 void ApplyPhase::finish() {
-  if (!walk_.context.stopping()) report_unchecked(diag::PreflightNotChecked, results_, walk_.diags);
+  if (checker_ && !walk_.context.stopping())
+    report_unchecked(diag::PreflightNotChecked, results_, *checker_, walk_.diags);
 }
 
 }  // namespace pravo::preflight

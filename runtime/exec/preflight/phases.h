@@ -33,6 +33,7 @@ class PlanPhase {
   // These two are about the objects that are destroyed or, for a listing, about all that exist.
   bool has_rules_for_old(passes::ConfigIndex config);
   void add_old_objects();
+  Value settings_for(const PreflightRule& rule, const runtime::InstanceChange& change, passes::ConfigIndex config);
   void check_all(runtime::PreflightResults& out);
   void count_uncovered(runtime::PreflightResults& out) const;
 
@@ -44,7 +45,10 @@ class PlanPhase {
   std::set<std::string> unknown_providers_;
   std::set<std::string> remote_providers_;  // whose creates make an object that can be in the way of another
   std::set<passes::ConfigIndex> held_;
+  std::map<std::string, Value> provider_configs_;  // by name
+  std::map<std::pair<passes::ConfigIndex, std::vector<std::string>>, Value> settings_;
   std::map<InstanceAddress, Inspection> inspections_;
+  std::vector<Inspection*> probed_;
   std::optional<std::set<passes::ConfigIndex>> with_rules_for_old_;
   std::vector<Inspection> old_objects_;
 };

@@ -67,8 +67,9 @@ void RequestQueue::start() {
 }
 
 void RequestQueue::send(const JobRef& job) {
-  const std::chrono::milliseconds timeout =
-      std::clamp(time_left(), std::chrono::milliseconds(1), context_.preflight->request_timeout);
+  // A provider may retry an id that can never be valid.
+  const std::chrono::milliseconds longest = context_.preflight->request_timeout / (job->request.is_probe ? 4 : 1);
+  const std::chrono::milliseconds timeout = std::max(std::min(time_left(), longest), std::chrono::milliseconds(1));
   if (running_++ == 0) busy_since_ = Clock::now();
   Health& endpoint = job->endpoint->health;
   Health& type = job->endpoint->types[job->request.type];
@@ -101,7 +102,9 @@ void RequestQueue::send(const JobRef& job) {
       if (answer->kind == Answer::Kind::Throttled) type.given_up = answer->kind;
       // Each denial is an entry in an audit log, and may raise an alarm. After a permitted request it is about one
       // name.
-      if (answer->kind != Answer::Kind::Denied || answer->matches(job->request.taken)) ++type.permitted;
+      const bool is_rejected = job->request.is_probe && answer->kind == Answer::Kind::Error && !answer->is_absent("");
+      if (!is_rejected && (answer->kind != Answer::Kind::Denied || answer->matches(job->request.taken)))
+        ++type.permitted;
       if (type.permitted == 0) type.given_up = answer->kind;
     }
     // While probes fail, no new one starts until the last of them has ended.

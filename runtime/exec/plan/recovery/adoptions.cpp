@@ -97,7 +97,7 @@ std::optional<ClaimedName> Adoptions::claimed_name(const PlannedInstance& instan
   create.after = with_schema_marks(rules->schema->block, with_sensitive_of(instance.output->planned, instance.config));
   const preflight::Subject subject = preflight::subject_of(*rules, create, instance.config);
   const std::optional<preflight::Claim> claim = preflight::known_claim(subject);
-  if (!claim) return std::nullopt;
+  if (!claim || claim->lacks_setting) return std::nullopt;
   return ClaimedName{subject, *claim,
                      preflight::name_text(*claim, subject, provider.recorded + provider.key.to_string())};
 }

@@ -45,11 +45,11 @@ def outcomes(place):
         yield [status, [list(row) for row in place.recorded()]]
 
 
-def sent(place):
+def sent(place, *options):
     (place.path / "terraform.tfstate").unlink(missing_ok=True)
     place.write("identity.log", "")
     for command in (APPLY, f"{APPLY} -var=size=2", f"{APPLY} -var=name=b"):
-        place.run(*command.split(), **GOOD)
+        place.run(*command.split(), *options, **GOOD)
     return place.read("identity.log").splitlines()
 
 
@@ -104,7 +104,7 @@ def run(base):
     for fault, actual, wanted in zip(FAULTS, outcomes(ours), their_outcomes, strict=True):
         expect_equal(fault, actual, [wanted[0], [["a", 0, {"key": "a"}]]] if fault in KEPT else wanted)
     # Terraform sends no identity with this destroy.
-    expect_equal("what is sent", sent(ours), [row.replace("delete -", "delete a") for row in their_requests])
+    expect_equal("what is sent", sent(ours, "-preflight=off"), [row.replace("delete -", "delete a") for row in their_requests])
     ours.run("destroy", "-auto-approve", **GOOD)
     check_recovery(ours)
     check_other_releases(ours)

@@ -169,6 +169,16 @@ class Azure(ServerCase):
             self.assertEqual(self.plan().findings, [])
             self.assertEqual({path.split("/")[2] for _, path in self.azure.asked}, {OTHER_SUBSCRIPTION})
 
+    def test_an_identity_gets_the_subscription(self):
+        self.create_objects()
+        self.configure(resources("taken", [GROUP]))
+        # A rule of the same name replaces the built-in one, which leaves the type to its identity.
+        self.project.write(
+            "pravoc.hcl", f'must_hold "{GROUP}" {{\n targets = ["{GROUP}.name"]\n condition = true\n}}\n')
+        plan = self.plan("-strict")
+        self.assertEqual(plan.findings, [("warning", "name-in-use", f"{GROUP}.it")])
+        self.assertIn(f'subscription_id = "{SUBSCRIPTION}"', plan.diagnostics[0]["detail"])
+
     def test_containers_of_the_data_plane_are_not_checked(self):
         self.configure({"azurerm_storage_container": {
             account: {"name": "same", "storage_account_name": account} for account in ("one", "other")}})

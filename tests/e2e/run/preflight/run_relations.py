@@ -70,7 +70,7 @@ class Relations(Depot):
         self.assertEqual(self.plan().findings, warning)
         self.write("main.tf", item("a", "x") + item("b", "y", USES + AFTER))
         self.assertEqual(self.plan().findings, [])
-        self.assertNotIn("item x", self.calls())
+        self.assertEqual(self.calls().count("item x"), 1, "only its own name is looked for")
         self.write("main.tf", item("b", "y", 'kinds = ["z"]'))
         self.assertEqual(self.plan().findings, warning)
 
