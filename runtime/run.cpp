@@ -21,6 +21,7 @@
 #include "runtime/exec/apply/built_files.h"
 #include "runtime/exec/apply/contents_check.h"
 #include "runtime/exec/apply/name_handovers.h"
+#include "runtime/exec/guards/data_objects.h"
 #include "runtime/exec/guards/guards.h"
 #include "runtime/exec/guards/protection.h"
 #include "runtime/exec/guards/renames.h"
@@ -302,6 +303,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   Plan& plan = *result.plan;
   Diagnostics found;
   result.interrupted = !walk_in_stages(context, providers, options, needed, std::move(prior), plan, found);
+  record_destroys(plan, options);
   const std::vector<Rename> renames = find_renames({plan, context, options, providers, {}, found});
   record_renames(renames, plan.review);
   if (!result.interrupted && !found.has_errors()) {

@@ -11,7 +11,8 @@ std::vector<std::pair<std::string, SourceRange>> uninherited_plan_arguments(load
   const load::Content content = read_settings_body(context, block.body, kPlanBody);
   std::vector<std::pair<std::string, SourceRange>> out;
   for (const load::ArgumentRow& row : kPlanBody.arguments)
-    if (const load::Attribute* given = content.find(row.name); given != nullptr && row.name != "strict")
+    if (const load::Attribute* given = content.find(row.name);
+        given != nullptr && row.name != "strict" && row.name != "protect_data" && row.name != "data_types")
       out.emplace_back(row.name, given->range);
   return out;
 }
@@ -23,12 +24,16 @@ PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& b
     reader.refuse(reader.range("parallelism"), "`parallelism` must be \"auto\"; pass a number with `-parallelism`");
   std::vector<std::string> allowed;
   for (auto& [address, range] : reader.texts("allow_destroy")) allowed.push_back(std::move(address));
+  std::vector<std::string> data_types;
+  for (auto& [type, range] : reader.texts("data_types")) data_types.push_back(std::move(type));
   return {reader.flag("incremental", false),
           reader.duration("max_age").value_or(PlanSettings().max_age),
           parallelism == "auto",
           std::move(allowed),
           reader.has("strict") ? std::optional(reader.flag("strict", false)) : std::nullopt,
-          reader.duration("ephemeral_max_age")};
+          reader.duration("ephemeral_max_age"),
+          reader.has("protect_data") ? std::optional(reader.flag("protect_data", false)) : std::nullopt,
+          std::move(data_types)};
 }
 
 PlanSettings read_plan_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags) {

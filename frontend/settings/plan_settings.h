@@ -15,8 +15,10 @@ struct PlanSettings {
   std::chrono::milliseconds max_age = std::chrono::days(7);  // of a no-op
   bool widens_reads = false;
   std::vector<std::string> allowed_destroys{};
-  std::optional<bool> strict{};  // the only one that the roots below a directory inherit
+  std::optional<bool> strict{};  // this and the last two are inherited by the roots below a directory
   std::optional<std::chrono::milliseconds> ephemeral_max_age{};
+  std::optional<bool> protect_data{};
+  std::vector<std::string> data_types{};
 };
 
 // The arguments of the block that only the root in the same directory uses.

@@ -47,8 +47,8 @@ constexpr ArgumentRow kCheckSettingsArguments[] = {{"conventions"}, {"exclude"},
 constexpr ArgumentRow kDriftArguments[] = {{"exclude"}};
 constexpr ArgumentRow kEnvironmentArguments[] = {{"var_files"}, {"workspace"}};
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
-constexpr ArgumentRow kPlanArguments[] = {{"incremental"},   {"max_age"}, {"parallelism"},
-                                          {"allow_destroy"}, {"strict"},  {"ephemeral_max_age"}};
+constexpr ArgumentRow kPlanArguments[] = {{"incremental"}, {"max_age"},           {"parallelism"},  {"allow_destroy"},
+                                          {"strict"},      {"ephemeral_max_age"}, {"protect_data"}, {"data_types"}};
 constexpr ArgumentRow kPreflightArguments[] = {{"mode"}, {"timeout"}, {"request_timeout"}, {"skip"}};
 constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};
 constexpr ArgumentRow kRootsArguments[] = {{"backend"}, {"backend_files"}, {"environments"}, {"reads"},

@@ -13,8 +13,9 @@ namespace pravo::diag {
 
 // The kind with this id, if it says that a destroyed object is still wanted. Every view of a plan repeats these.
 inline std::optional<DiagnosticKind> kind_of_loss(std::string_view id) {
-  for (const DiagnosticKind kind : {ProtectedDestroy.kind, ImportDestroyed.kind, MoveUnmatched.kind, MoveMissing.kind,
-                                    MoveReplaced.kind, DestroyStillUsed.kind, ModuleKeyChanged.kind})
+  for (const DiagnosticKind kind :
+       {ProtectedDestroy.kind, ImportDestroyed.kind, MoveUnmatched.kind, MoveMissing.kind, MoveReplaced.kind,
+        DestroyStillUsed.kind, ModuleKeyChanged.kind, DataDestroyed.kind, ReplacedByDeferredRead.kind})
     if (id == diagnostic_id(kind)) return kind;
   return std::nullopt;
 }

@@ -107,6 +107,11 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
   if (!record.protected_destroys.empty())
     append_review_list(out, "protected_destroys", record.protected_destroys,
                        [&](const std::string& address) { append_json_string(out, address, false); });
+  if (!record.data_destroys.empty())
+    append_review_list(out, "data_destroys", record.data_destroys, [&](const auto& entry) {
+      out += format_text_fields({{"address", entry.first}, {"cause", entry.second}});
+    });
+  append_texts_if_any(out, "allowed_destroys", {record.allowed_destroys.begin(), record.allowed_destroys.end()});
   append_review_list(out, "keys", redactions.keys,
                      [&](const std::string& key) { append_json_string(out, key, false); });
   out += '}';
@@ -156,6 +161,13 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
       });
     } else if (key == "protected_destroys") {
       read_elements(reader, [&] { record.protected_destroys.push_back(read_text(reader)); });
+    } else if (key == "data_destroys") {
+      read_elements(reader, [&] {
+        auto one = read_review_texts(reader);
+        record.data_destroys.emplace(one["address"], one["cause"]);
+      });
+    } else if (key == "allowed_destroys") {
+      read_elements(reader, [&] { record.allowed_destroys.insert(read_text(reader)); });
     } else if (key == "strict") {
       record.is_strict = read_flag(reader);
     } else if (key == "keys") {

@@ -52,9 +52,11 @@ struct ReviewRecord {
   // a plan whose secrets were not traced.
   std::optional<std::map<std::string, std::string>> hidden;
   bool is_strict = false;
-  std::vector<std::string> protected_destroys;  // addresses, which every view puts first
-  std::map<std::string, std::string> renames;   // from a destroy to the create of the same object
-  std::set<std::string> proved_renames;         // their destroys; the others are resemblances
+  std::vector<std::string> protected_destroys;       // addresses, which every view puts first
+  std::map<std::string, std::string> data_destroys;  // likewise, of the objects that hold data, with the cause
+  std::set<std::string> allowed_destroys;            // the addresses that `-allow-destroy` has confirmed
+  std::map<std::string, std::string> renames;        // from a destroy to the create of the same object
+  std::set<std::string> proved_renames;              // their destroys; the others are resemblances
 
   std::string hidden_of_object(const std::string& address) const;
   std::string hidden_of_output(const std::string& name) const;

@@ -179,6 +179,8 @@ std::vector<ListedChange> list_changes(const Plan& plan, std::span<const Instanc
     if (!change.is_news()) continue;
     ChangeRow row = instance_row(plan, change, detail);
     std::ranges::move(remarks.of(change), std::back_inserter(row.reasons));
+    row.holds_data = row.destroys() && plan.review.data_destroys.contains(change.address.to_string());
+    if (row.holds_data) row.reasons.insert(row.reasons.begin(), "it holds data or keys");
     list.push_back({std::move(row), &change});
   }
   for (const DeferredChange& change : plan.deferrals.changes) {
@@ -204,7 +206,9 @@ std::vector<ListedChange> list_changes(const Plan& plan, std::span<const Instanc
     row.address = visible_line(plan.addresses().named(NameKind::Output, change.name));
     list.push_back({std::move(row), &change});
   }
-  std::stable_sort(list.begin(), list.end(), [](const auto& a, const auto& b) { return a.row.kind < b.row.kind; });
+  std::stable_sort(list.begin(), list.end(), [](const auto& a, const auto& b) {
+    return std::pair(!a.row.holds_data, a.row.kind) < std::pair(!b.row.holds_data, b.row.kind);
+  });
   return list;
 }
 

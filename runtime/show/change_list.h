@@ -38,8 +38,10 @@ struct ChangeRow {
   std::string type;    // of the resource, if the address does not contain it
   bool imported = false;
   bool moved = false;
-  bool is_gone = false;    // of drift: the object was deleted
-  std::string attributes;  // "ami (forces replacement), tags"; empty unless an object is updated or replaced
+  bool holds_data = false;   // of a destroy or a replacement
+  bool is_harmless = false;  // of one in a change set: nothing but a trigger goes, and nothing runs for that
+  bool is_gone = false;      // of drift: the object was deleted
+  std::string attributes;    // "ami (forces replacement), tags"; empty unless an object is updated or replaced
   std::vector<std::string> reasons;
 
   bool destroys() const { return kind == RowKind::Destroy || kind == RowKind::Replace; }
@@ -53,7 +55,8 @@ struct ListedChange {
 // Only full reasons give the paths and the cause of a replacement, which rarely fit in a line.
 enum class ReasonDetail : uint8_t { Brief, Full };
 
-// Sorted by kind, then address. `drift` is the part of the plan's drift to list. The result points into both.
+// Sorted by kind, then address, but what destroys data comes first. `drift` is the part of the plan's drift to list.
+// The result points into both.
 std::vector<ListedChange> list_changes(const Plan& plan, std::span<const InstanceChange> drift, ReasonDetail detail);
 
 }  // namespace pravo::runtime

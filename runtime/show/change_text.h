@@ -26,7 +26,10 @@ inline constexpr std::string_view kUnreadDrift = "This plan does not show the dr
 std::string change_diff(const InstanceChange& change, const RenderOptions& options);
 std::string output_diff(const OutputChange& change, const RenderOptions& options);
 
-// The first lines of a plan that destroys protected objects; empty for another.
+inline constexpr std::string_view kDestroysData = "This plan destroys objects that hold data or keys:";
+// Each address with its cause.
+std::vector<std::string> data_destroy_lines(const Plan& plan);
+// The first lines of a plan that destroys those, or protected objects; empty for another.
 std::string protection_banner(const Plan& plan, bool color);
 
 }  // namespace pravo::runtime

@@ -82,7 +82,8 @@ void write_change(JsonWriter& w, const InstanceChange& change, const std::vector
 }
 
 void write_changes(JsonWriter& w, std::string_view name, const std::vector<InstanceChange>& changes,
-                   const std::vector<GeneratedConfig>& generated, const std::vector<InstanceChange>& assumed = {}) {
+                   const std::vector<GeneratedConfig>& generated, const std::vector<InstanceChange>& assumed = {},
+                   const std::map<std::string, std::string>& data_destroys = {}) {
   if (changes.empty() && assumed.empty()) return;
   w.key(name);
   w.open('[');
@@ -105,6 +106,10 @@ void write_changes(JsonWriter& w, std::string_view name, const std::vector<Insta
     write_change(w, change, generated);
     if (change.reason != ActionReason::None) w.member("action_reason", action_reason_text(change.reason));
     if (!change.cause.empty()) w.member("cause", change.cause);
+    if (is_destroy(change.action) && data_destroys.contains(change.address.to_string())) {
+      w.key("holds_data");
+      w.flag(true);
+    }
     if (change.unread) {
       w.key("unread");
       w.flag(true);
@@ -298,7 +303,7 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
   w.key("planned_values");
   write_planned_values(w, plan, schemas);
   write_changes(w, "resource_drift", plan.drift, {});
-  write_changes(w, "resource_changes", plan.changes, plan.generated, assumed);
+  write_changes(w, "resource_changes", plan.changes, plan.generated, assumed, plan.review.data_destroys);
   write_deferred_changes(w, plan);
   if (!plan.deferrals.replacements.empty()) {
     w.key("deferred_replacements");

@@ -330,11 +330,26 @@ std::string plan_summary(const Plan& plan) {
 }
 
 std::string protection_banner(const Plan& plan, bool color) {
-  if (plan.review.protected_destroys.empty()) return {};
-  const std::string_view title = "Warning: this plan destroys objects that had `prevent_destroy`:";
-  std::string out = color ? fmt::format("\033[1;31m{}\033[0m\n", title) : fmt::format("{}\n", title);
-  for (const std::string& address : plan.review.protected_destroys) out += "  " + visible_line(address) + '\n';
-  return out + '\n';
+  std::string out;
+  const auto add = [&](std::string_view title, const std::vector<std::string>& lines) {
+    if (lines.empty()) return;
+    out += color ? fmt::format("\033[1;31m{}\033[0m\n", title) : fmt::format("{}\n", title);
+    for (const std::string& line : lines) out += "  " + visible_line(line) + '\n';
+    out += '\n';
+  };
+  add("Warning: this plan destroys objects that had `prevent_destroy`:", plan.review.protected_destroys);
+  add(kDestroysData, data_destroy_lines(plan));
+  return out;
+}
+
+std::vector<std::string> data_destroy_lines(const Plan& plan) {
+  constexpr size_t kMostLines = 20;
+  std::vector<std::string> out;
+  for (const auto& [address, cause] : plan.review.data_destroys)
+    if (out.size() < kMostLines) out.push_back(cause.empty() ? address : fmt::format("{} ({})", address, cause));
+  if (const size_t all = plan.review.data_destroys.size(); all > kMostLines)
+    out.push_back(fmt::format("and {} more", all - kMostLines));
+  return out;
 }
 
 std::string moves_summary(const Plan& plan) {

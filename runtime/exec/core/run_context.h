@@ -119,7 +119,9 @@ struct PlanOptions {
   std::optional<TargetAddress> explained;   // for Plan::explanations
   std::string explained_output;             // its address
   bool is_strict = false;
-  std::string timestamp;  // for Plan::created; empty: now
+  bool protects_data = false;
+  std::vector<std::string> data_types;  // beside the built-in ones
+  std::string timestamp;                // for Plan::created; empty: now
   // Whether the block had `prevent_destroy` in the revision that a change starts from; may be empty.
   std::function<bool(const ResourceAddress&)> is_protected_in_base;
   // Gives the result to use in place of what a data source has read; may be empty.

@@ -1,5 +1,6 @@
 #include "runtime/exec/guards/guards.h"
 
+#include "runtime/exec/guards/data_objects.h"
 #include "runtime/exec/guards/ignored_refreshes.h"
 #include "runtime/exec/guards/imported_objects.h"
 #include "runtime/exec/guards/lost_addresses.h"
@@ -23,14 +24,9 @@ struct Guard {
 };
 
 constexpr Guard kGuards[] = {
-    {report_wanted_objects, true},
-    {report_unused_allowances},
-    {report_renamed_imports, true},
-    {report_recompressed_values},
-    {report_forgotten},
-    {report_action_cycles},
-    {refuse_idle_round},
-    {refuse_uses_of_ignored_refreshes},
+    {report_wanted_objects, true},  {refuse_data_destroys},       {report_unused_allowances},
+    {report_renamed_imports, true}, {report_recompressed_values}, {report_forgotten},
+    {report_action_cycles},         {refuse_idle_round},          {refuse_uses_of_ignored_refreshes},
     {report_split_secrets},
 };
 

@@ -80,14 +80,16 @@ struct RootDescriber {
     const bool describes = RE2::PartialMatch(read.text, kDescribes);
     const bool may_list = top == directory && read.text.find("environment") != std::string::npos;
     const bool may_exclude = read.text.find("exclude") != std::string::npos;
-    static const RE2 kSetsStrict(R"(\bstrict\s*=)", RE2::Latin1);
-    const bool may_be_strict =
-        top != directory && !out.inherited_strict && RE2::PartialMatch(read.text, kSetsStrict) && !has_sources(top);
-    if (!describes && !may_list && !may_exclude && !may_be_strict) return;
+    static const RE2 kIsInherited(R"(\b(strict|protect_data|data_types)\s*=)", RE2::Latin1);
+    const bool may_pass_on = top != directory && RE2::PartialMatch(read.text, kIsInherited) && !has_sources(top);
+    if (!describes && !may_list && !may_exclude && !may_pass_on) return;
     const FileId file = add_source_once(sources, relative_path(directory, path), read.text);
-    if (may_be_strict) {
+    if (may_pass_on) {
       const size_t errors = diags.error_count();
-      out.inherited_strict = settings::read_plan_settings(sources, file, names, diags).strict;
+      const settings::PlanSettings plan = settings::read_plan_settings(sources, file, names, diags);
+      if (!out.inherited_strict) out.inherited_strict = plan.strict;
+      if (!out.inherited_protect_data) out.inherited_protect_data = plan.protect_data;
+      std::ranges::copy(plan.data_types, std::back_inserter(out.inherited_data_types));
       if (diags.error_count() > errors) return;
     }
     Diagnostics for_check;

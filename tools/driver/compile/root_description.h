@@ -54,6 +54,8 @@ struct RootDescription {
   std::vector<std::string> external_states;
   passes::SecretNames secret_names;
   std::optional<bool> inherited_strict;  // of the nearest `plan` block above the root that belongs to no other root
+  std::optional<bool> inherited_protect_data;     // likewise
+  std::vector<std::string> inherited_data_types;  // of all those blocks
   bool is_excluded = false;
   bool is_unchecked = false;  // in `check.exclude`
   bool has_diagnostics = false;

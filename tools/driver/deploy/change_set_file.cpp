@@ -31,6 +31,8 @@ void members_of(ReviewChange& one, auto member) {
   member("type", one.type);
   member("imported", one.imported);
   member("moved", one.moved);
+  member("holds_data", one.holds_data);
+  member("harmless", one.is_harmless);
   member("attributes", one.attributes);
   member("reasons", one.reasons);
   member("diff", one.diff);

@@ -33,6 +33,8 @@ class RootDeployer : public RunListener {
   RootDeployer(const RootPreview& approved, RunRequest request, RootRuns& runs, RootDeployment& out)
       : approved_(approved), request_(std::move(request)), runs_(runs), out_(out) {
     if (approved.basis.is_strict) request_.strict = true;
+    // The plan has asked for `-allow-destroy`, and nothing else may be destroyed.
+    request_.protect_data = false;
   }
 
   // Without a lock or a provider's request. Waiting if nothing stands in the way.

@@ -110,6 +110,7 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
     for (const TargetAddress& address : addresses) out += (out.empty() ? "" : ", ") + address.to_string();
     return out;
   };
+  for (const std::string& line : runtime::data_destroy_lines(plan)) warn(std::string(runtime::kDestroysData), line);
   add_review_findings(review, plan.review.findings);
   // Earlier releases recorded neither the root nor the errors.
   const bool has_errors = plan.errored && !plan.review.root.empty();

@@ -285,7 +285,10 @@ bool Run::compile() {
   preflight_.timeout = settings_.preflight_timeout.value_or(preflight_.timeout);
   if (!c.diags.has_errors()) plan_settings_ = load_plan_settings(c, settings_.directory);
   if (c.diags.has_errors()) return false;
-  if (!plan_settings_.strict) plan_settings_.strict = description_of(c.environment.resolve("."))->inherited_strict;
+  const auto description = description_of(c.environment.resolve("."));
+  if (!plan_settings_.strict) plan_settings_.strict = description->inherited_strict;
+  if (!plan_settings_.protect_data) plan_settings_.protect_data = description->inherited_protect_data;
+  std::ranges::copy(description->inherited_data_types, std::back_inserter(plan_settings_.data_types));
   std::optional<Encryption> encryption = load_encryption(c, c.diags);
   if (!encryption) return false;
   encryption_ = std::move(*encryption);
@@ -409,8 +412,10 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     return {};
   if (!parse_selection(plan_settings_.allowed_destroys, addresses(), options.allowed_destroys, diags)) return {};
   // `recover` and `why` help to resolve the findings.
-  options.is_strict = settings_.strict.value_or(plan_settings_.strict.value_or(false)) && options.survey == nullptr &&
-                      options.explained_output.empty() && !options.generate_config;
+  const bool may_refuse = options.survey == nullptr && options.explained_output.empty() && !options.generate_config;
+  options.is_strict = may_refuse && settings_.strict.value_or(plan_settings_.strict.value_or(false));
+  options.protects_data = may_refuse && settings_.protect_data.value_or(plan_settings_.protect_data.value_or(false));
+  options.data_types = plan_settings_.data_types;
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
   if ((options.traces_secrets || options.records_secrets) && !context_->secret_sources)

@@ -42,6 +42,7 @@ struct RunSettings : StateOptions {
   std::optional<std::chrono::milliseconds> preflight_timeout;
   std::optional<bool> incremental;
   std::optional<bool> strict;
+  std::optional<bool> protect_data;
   std::string deployment;  // as in RunContext
   std::optional<std::chrono::milliseconds> ephemeral_max_age;
 };

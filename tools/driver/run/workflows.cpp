@@ -19,6 +19,7 @@
 #include "runtime/exec/apply/upstream_check.h"
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plan/plan_file.h"
+#include "runtime/show/change_text.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/log.h"
@@ -242,6 +243,11 @@ bool apply_and_report(Run& run, const RunRequest& request, const runtime::Plan& 
   return result.ok && !result.interrupted;
 }
 
+bool has_unconfirmed_data_destroy(const runtime::Plan& plan) {
+  return std::ranges::any_of(plan.review.data_destroys,
+                             [&](const auto& entry) { return !plan.review.allowed_destroys.contains(entry.first); });
+}
+
 void repeat_losses(Run& run, const runtime::Plan& plan) {
   Diagnostics diags;
   for (const runtime::PlanFinding& finding : plan.review.findings)
@@ -370,6 +376,10 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
       run.diags.emit({}, diag::OptionNotPlanned, printable(request.plan_file), printable(option));
       return false;
     }
+    if (request.protect_data == true && has_unconfirmed_data_destroy(plan)) {
+      run.diags.emit({}, diag::OptionNotPlanned, printable(request.plan_file), "-protect-data");
+      return false;
+    }
     if (!accepts_upstream_outputs(run, request, plan)) return false;
     if (run.has_other_tags()) run.report();
     for (const runtime::PreflightResult& result : plan.preflight.checks)
@@ -378,6 +388,8 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
             printable(fmt::format("pre-flight finding of the plan for `{}`: {}", result.address, result.message)));
     for (const std::string& address : plan.review.protected_destroys)
       host.listener.warning(fmt::format("this plan destroys `{}`, which had `prevent_destroy`", printable(address)));
+    for (const std::string& line : runtime::data_destroy_lines(plan))
+      host.listener.warning("this plan destroys data or keys: " + printable(line));
     repeat_losses(run, plan);
     tell_policies(run);
     host.listener.applying(plan);

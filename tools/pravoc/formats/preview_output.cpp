@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "runtime/show/change_text.h"
 #include "runtime/support/json_members.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
@@ -65,8 +66,9 @@ std::string root_headline(const RootPreview& root) {
 }
 
 std::string preview_change_json(const driver::ReviewChange& change) {
-  return fmt::format(R"({{"address":{},"action":"{}","reasons":{}}})", runtime::json_text(change.address),
-                     runtime::row_kind_text(change.kind), runtime::json_list(change.reasons, runtime::json_text));
+  return fmt::format(R"({{"address":{},"action":"{}","reasons":{}{}{}}})", runtime::json_text(change.address),
+                     runtime::row_kind_text(change.kind), runtime::json_list(change.reasons, runtime::json_text),
+                     change.holds_data ? R"(,"holds_data":true)" : "", change.is_harmless ? R"(,"harmless":true)" : "");
 }
 
 std::string preview_root_json(const RootPreview& root) {
@@ -170,6 +172,7 @@ driver::Review joined_review(const driver::Preview& preview) {
     for (const runtime::PreflightResult& result : review.preflight.checks)
       all.preflight.checks.emplace_back(result).address.insert(0, prefix);
   }
+  std::ranges::stable_partition(all.warnings, [](const auto& one) { return one.sentence == runtime::kDestroysData; });
   std::ranges::stable_sort(all.changes, {}, &driver::ReviewChange::kind);
   return all;
 }

@@ -242,10 +242,14 @@ class RunFlags {
     add(group, ToPravoc,
         parsed("--preflight-timeout", "DURATION", set_timeout,
                "Total time for the requests of pre-flight checks (default: 1m)"));
-    if (!is(RunCommand::Why))
+    if (!is(RunCommand::Why)) {
       add(kCheckOptions, ToPravoc,
           add_optional_flag(command_, "--strict", options_.strict,
                             "Make the warnings of safeguards and of pre-flight checks errors"));
+      add(kCheckOptions, ToPravoc,
+          add_optional_flag(command_, "--protect-data", options_.protect_data,
+                            "Refuse to destroy an object that holds data or keys, unless the destroy is confirmed"));
+    }
     add(kCheckOptions, ToPravoc,
         value("--allow-destroy", "ADDRESS", options_.allowed_destroys,
               "Confirm the destroy of this object, although it was protected or a safeguard objects; may be repeated"));

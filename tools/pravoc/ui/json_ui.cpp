@@ -238,6 +238,8 @@ void JsonUi::changes(const runtime::Plan& plan) {
     Json payload = describe(change);
     if (change.reason != runtime::ActionReason::None) payload["reason"] = reason_text(change.reason);
     if (!change.cause.empty()) payload["cause"] = change.cause;
+    if (is_destroy(change.action) && plan.review.data_destroys.contains(change.address.to_string()))
+      payload["holds_data"] = true;
     std::string message = fmt::format("{}: plan to {}", object_label(change.address, change.deposed), word(change));
     if (runtime::destroys_imported(change)) message += fmt::format(" (warning: {})", runtime::kDestroysImported);
     write("info", message, "planned_change", {{"change", std::move(payload)}});

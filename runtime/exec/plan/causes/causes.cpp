@@ -10,8 +10,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "ir/diagnostics/guards.h"
+#include "runtime/exec/core/declared_block.h"
+#include "runtime/exec/guards/data_objects.h"
 #include "runtime/exec/plan/causes/value_causes.h"
 #include "runtime/show/change_text.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -68,6 +72,30 @@ class Causes {
   bool crosses_roots(const InstanceChange& change) {
     return std::ranges::any_of(attributes(change),
                                [&](const std::string& name) { return origin_of(link(change, name)).crosses_roots; });
+  }
+
+  // Empty if there are none.
+  std::string unset_variables(const InstanceChange& change) {
+    constexpr size_t kMostNamed = 3;
+    std::set<std::string> names;
+    for (const std::string& name : attributes(change)) {
+      const std::set<std::string>& unset = origin_of(link(change, name)).unset;
+      names.insert(unset.begin(), unset.end());
+    }
+    if (names.empty() || names.size() > kMostNamed) return {};
+    return fmt::format("{} {}", fmt::join(names, ", "),
+                       names.size() == 1 ? "is not set, and has its default" : "are not set, and have their defaults");
+  }
+
+  // The data source whose deferral alone forces a replacement; null if there is none.
+  const InstanceChange* deferred_read_behind(const InstanceChange& change) {
+    const InstanceChange* read = nullptr;
+    for (const std::string& name : attributes(change)) {
+      const CauseLink* at = &link(change, name);
+      if (!origin_of(*at).is_deferral) return nullptr;
+      for (; !at->is_deferral; at = upstream_of(*at)) read = at->upstream;
+    }
+    return read;
   }
 
   std::string line(const InstanceChange& change) {
@@ -281,7 +309,8 @@ class Causes {
     return {.steps = {{range, message}},
             .upstream = pending.front(),
             .ends_summary = true,
-            .is_certain = reasons.size() == 1};
+            .is_certain = reasons.size() == 1,
+            .is_deferral = true};
   }
 
   // The nearest two.
@@ -320,16 +349,51 @@ class Causes {
   std::unordered_map<NodeIndex, const InstanceChange*> changed_nodes_;
 };
 
+// By a `count`, a `for_each` or an `enabled`.
+bool is_left_out(const InstanceChange& change) {
+  return change.reason == ActionReason::DeleteBecauseCountIndex ||
+         change.reason == ActionReason::DeleteBecauseEachKey ||
+         change.reason == ActionReason::DeleteBecauseEnabledFalse ||
+         change.reason == ActionReason::DeleteBecauseNoModule;
+}
+
+void report_deferred_read(const PlanParts& parts, const InstanceChange& change, const InstanceChange& read) {
+  const std::string address = change.address.to_string();
+  const DependencyGraph& graph = parts.context.order->graph;
+  Diagnostics found;
+  found
+      .emit(graph.info(declared_block(graph, change.address.resource)).range, diag::ReplacedByDeferredRead, address,
+            read.address.to_string())
+      .address(address)
+      .note({}, change.cause)
+      .help(fmt::format("the value may not change at all, so apply the dependency first, or narrow the `depends_on`; "
+                        "to lose the contents, pass `-allow-destroy={}`",
+                        shell_word(address)));
+  if (parts.options.is_strict) found.set_severity(Severity::Error);
+  parts.diags.append(std::move(found));
+}
+
 }  // namespace
 
 void explain_changes(const PlanParts& parts, Plan& plan) {
   Causes causes(parts);
   const PlanOptions& options = parts.options;
+  const bool lacks_variables =
+      parts.context.variables.size() < parts.context.program.body(ModuleId(0)).variables.size();
   for (InstanceChange& change : plan.changes) {
     // For the other reasons, the reason is the cause.
     if (change.reason == ActionReason::ReplaceBecauseCannotUpdate || change.reason == ActionReason::ReplaceByTriggers ||
         (parts.upstream.has_changes && change.action != Action::NoOp && causes.crosses_roots(change)))
       change.cause = causes.line(change);
+    const bool loses_data = change.reason == ActionReason::ReplaceBecauseCannotUpdate && is_destroy(change.action) &&
+                            holds_data(change.address.resource.type, options);
+    if (const std::string unset =
+            lacks_variables && (loses_data || is_left_out(change)) ? causes.unset_variables(change) : "";
+        !unset.empty())
+      change.cause += (change.cause.empty() ? "" : "; ") + unset;
+    if (const InstanceChange* read = loses_data ? causes.deferred_read_behind(change) : nullptr;
+        read != nullptr && !options.allows_destroy(change.address))
+      report_deferred_read(parts, change, *read);
     if (!options.explained || !options.explained->contains(change.address)) continue;
     Explanation& explanation = plan.explanations.emplace_back();
     explanation.address = change.address.to_string();

@@ -79,6 +79,7 @@ class CauseSearch {
   CauseLink run() {
     CauseLink out = search();
     out.crosses_roots = crosses_roots_;
+    out.unset = std::move(unset_);
     return out;
   }
 
@@ -147,11 +148,21 @@ class CauseSearch {
     if (function)
       add_input(visit, fmt::format("what `{}` reads{}", name,
                                    with_.context.locate && range.valid() ? " at " + with_.context.locate(range) : ""));
+    else if (inst.kind == OpKind::Variable)
+      add_variable(visit, NameId(inst.payload));
     else
-      add_input(visit, fmt::format("`{}`", inst.kind == OpKind::Variable
-                                               ? address_of(program_, NameKind::Variable, NameId(inst.payload))
-                                               : name));
+      add_input(visit, fmt::format("`{}`", name));
     return false;
+  }
+
+  // A forgotten variable file is a common way to lose objects.
+  void add_variable(const Visit& visit, NameId variable) {
+    const std::string name = fmt::format("`{}`", address_of(program_, NameKind::Variable, variable));
+    if (visit.step.value.module->parent != nullptr ||
+        std::ranges::count(with_.context.variables, variable, &RootVariable::name) > 0)
+      return add_input(visit, name);
+    unset_.insert(name);
+    add(inputs_, visit, name, name + " is not set, and has its default");
   }
 
   bool add_instance(const Visit& visit) {
@@ -360,6 +371,7 @@ class CauseSearch {
   bool is_explained_ = true;  // observed sources account for all parts
   bool is_cut_ = false;
   bool crosses_roots_ = false;
+  std::set<std::string> unset_;
   bool has_unknown_ = false;
   bool has_unchanged_dependency_ = false;
 };

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,8 @@ struct CauseLink {
   bool is_certain = true;            // false: the first step lists candidates, and its location is none of them
   bool crosses_roots = false;        // a planned output of another root is among its sources
   std::string other_candidates{};    // inputs that may have changed too, although the cause is sufficient
+  std::set<std::string> unset{};     // the variables among its sources that have their defaults
+  bool is_deferral = false;          // a planned change keeps a data source from being read
   bool is_unknown = false;           // no candidate has a name
 };
 

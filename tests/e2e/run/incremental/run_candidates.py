@@ -32,7 +32,8 @@ class Candidates(ProjectCase):
             self.applied(variables(names) + replaced_by(f"jsonencode(merge({parts}))"))
             self.assertEqual(self.causes("-var=c=true")["t"],
                              f"`triggers_replace` differs from the state; candidates: {listed}, {REST}")
-            self.says("why -var=c=true terraform_data.t", *(f"`var.{name}` may have a new value" for name in names))
+            self.says("why -var=c=true terraform_data.t",
+                      *(f"`var.{name}` " + ("may have a new value" if name == "c" else "is not set") for name in names))
 
     def test_another_spelling_in_the_state(self):
         self.applied(replaced_by('"nightly_job"'))

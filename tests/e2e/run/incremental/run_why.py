@@ -43,7 +43,8 @@ class Causes(Explained):
         self.apply()
         origin = differs("name", "`var.team`", "`var.stage`")
         self.assertEqual(self.steps("depot_item.b", "-var=stage=live"), [
-            origin, "`var.team` may have a new value", "`var.stage` may have a new value", "through `local.n`",
+            origin, "`var.team` is not set, and has its default", "`var.stage` may have a new value",
+            "through `local.n`",
             "into argument `n` of a module", "through `module.m.var.n`",
             "into attribute `name` of `module.m.depot_item.a`, which forces replacement",
             "`id` of `module.m.depot_item.a` is known only after apply", "through `module.m.output.id`",

@@ -1,0 +1,144 @@
+#include "runtime/exec/guards/data_objects.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "ir/diagnostics/guards.h"
+#include "runtime/show/change_text.h"
+#include "runtime/support/visible.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// No configuration can bring back what is in them.
+constexpr std::string_view kDataTypes[] = {
+    "aws_acmpca_certificate_authority",
+    "aws_backup_vault",
+    "aws_cloudwatch_log_group",
+    "aws_cognito_user_pool",
+    "aws_db_instance",
+    "aws_docdb_cluster",
+    "aws_dynamodb_table",
+    "aws_ebs_volume",
+    "aws_ecr_repository",
+    "aws_efs_file_system",
+    "aws_elasticache_replication_group",
+    "aws_elasticsearch_domain",
+    "aws_kinesis_stream",
+    "aws_kms_key",
+    "aws_msk_cluster",
+    "aws_neptune_cluster",
+    "aws_opensearch_domain",
+    "aws_rds_cluster",
+    "aws_redshift_cluster",
+    "aws_route53_zone",
+    "aws_s3_bucket",
+    "aws_secretsmanager_secret",
+    "aws_sqs_queue",
+    "azurerm_container_registry",
+    "azurerm_cosmosdb_account",
+    "azurerm_key_vault",
+    "azurerm_key_vault_key",
+    "azurerm_log_analytics_workspace",
+    "azurerm_managed_disk",
+    "azurerm_mssql_database",
+    "azurerm_mssql_server",
+    "azurerm_mysql_flexible_database",
+    "azurerm_mysql_flexible_server",
+    "azurerm_postgresql_flexible_server",
+    "azurerm_postgresql_flexible_server_database",
+    "azurerm_storage_account",
+    "azurerm_storage_container",
+    "azurerm_storage_share",
+    "github_repository",
+    "google_artifact_registry_repository",
+    "google_bigquery_dataset",
+    "google_bigquery_table",
+    "google_compute_disk",
+    "google_filestore_instance",
+    "google_firestore_database",
+    "google_kms_crypto_key",
+    "google_project",
+    "google_secret_manager_secret",
+    "google_spanner_database",
+    "google_sql_database",
+    "google_sql_database_instance",
+    "google_storage_bucket",
+    "kubernetes_namespace",
+    "kubernetes_persistent_volume",
+    "kubernetes_persistent_volume_claim",
+    "mysql_database",
+    "postgresql_database",
+    "postgresql_schema",
+    "vault_mount",
+    "vault_namespace",
+    "vault_pki_secret_backend_intermediate_cert_request",
+    "vault_pki_secret_backend_root_cert",
+    "vault_transit_secret_backend_key",
+};
+
+// It holds no value.
+std::string cause_of_destroy(const InstanceChange& change) {
+  std::set<std::string_view> forcing;
+  for (const Path& path : change.replace_paths)
+    if (!path.empty() && change.reason == ActionReason::ReplaceBecauseCannotUpdate) forcing.insert(path[0].name.view());
+  std::string out = forcing.empty()
+                        ? reason_sentence(change)
+                        : fmt::format("because `{}` cannot be updated in place", fmt::join(forcing, "`, `"));
+  if (!change.cause.empty()) out += (out.empty() ? "" : "; ") + change.cause;
+  return out;
+}
+
+// A new key often gives the object a new name too, and then nothing proves that it is the same.
+const InstanceChange* only_create_beside(const Plan& plan, const InstanceChange& destroy) {
+  const InstanceChange* found = nullptr;
+  for (const InstanceChange& other : plan.changes) {
+    if (&other == &destroy || other.address.resource != destroy.address.resource) continue;
+    if (other.action == Action::Delete || (other.action == Action::Create && found != nullptr)) return nullptr;
+    if (other.action == Action::Create) found = &other;
+  }
+  return found;
+}
+
+}  // namespace
+
+bool holds_data(std::string_view type, const PlanOptions& options) {
+  return std::ranges::count(kDataTypes, preflight::without_first_version(type)) > 0 ||
+         std::ranges::count(options.data_types, type) > 0;
+}
+
+void record_destroys(Plan& plan, const PlanOptions& options) {
+  for (const InstanceChange& change : plan.changes) {
+    if (!is_destroy(change.action)) continue;
+    if (options.allows_destroy(change.address)) plan.review.allowed_destroys.insert(change.address.to_string());
+    if (plan.mode != PlanMode::Normal || !holds_data(change.address.resource.type, options)) continue;
+    std::string& cause = plan.review.data_destroys[change.address.to_string()] = cause_of_destroy(change);
+    if (const InstanceChange* create =
+            change.reason == ActionReason::DeleteBecauseEachKey ? only_create_beside(plan, change) : nullptr)
+      cause += fmt::format("; if `{}` is this object under a new name, a move keeps it", create->address.to_string());
+  }
+}
+
+void refuse_data_destroys(const FinishedPlan& with, Diagnostics& diags) {
+  if (!with.options.protects_data || with.context.test != nullptr) return;
+  for (const InstanceChange& change : with.plan.changes) {
+    if (!is_destroy(change.action) || with.options.allows_destroy(change.address) ||
+        !holds_data(change.address.resource.type, with.options))
+      continue;
+    const std::string address = change.address.to_string();
+    const std::string cause = cause_of_destroy(change);
+    const std::string path(superseded_path(change.address.resource.name));
+    diags
+        .emit(with.range_of(change), diag::DataDestroyed, is_replace(change.action) ? "replaces" : "destroys", address,
+              cause.empty() ? "" : " (" + printable(cause) + ")")
+        .address(address)
+        .help(fmt::format("`protect_data` is on; to lose its contents, pass `-allow-destroy={}`, or list it in "
+                          "`allow_destroy` in `pravoc.hcl`",
+                          shell_word(path.empty() ? address : path)));
+  }
+}
+
+}  // namespace pravo::runtime
