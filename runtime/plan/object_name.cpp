@@ -17,9 +17,13 @@ std::string_view public_text_at(const Value& holder, std::string_view key) {
 }  // namespace
 
 std::string_view own_name(const Value& object) {
-  for (const std::string_view attribute : {"bucket", "identifier", "function_name", "filename", "name"})
+  bool is_unknown = false;
+  for (const std::string_view attribute : {"bucket", "identifier", "function_name", "filename", "name"}) {
     if (const std::string_view name = public_text_at(object, attribute); !name.empty()) return name;
-  if (object.kind() != ValueKind::Object) return {};
+    is_unknown |= object.is_keyed() && object.find(attribute) != nullptr && object.find(attribute)->is_unknown();
+  }
+  // The stored object will be named by that attribute, and not by its tag.
+  if (object.kind() != ValueKind::Object || is_unknown) return {};
   // Beside a name, as in IAM, a path is only a folder.
   if (const std::string_view path = public_text_at(object, "path"); !path.empty() && object.find("name") == nullptr)
     return path;

@@ -1,7 +1,11 @@
 #include "runtime/preflight/same_object.h"
 
+#include <algorithm>
+#include <functional>
+
 #include <llvm/ADT/StringRef.h>
 
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_name.h"
 #include "runtime/preflight/claim.h"
 
@@ -22,10 +26,20 @@ std::string_view text_at(const Value& object, std::string_view name) {
 bool agree(std::string_view a, std::string_view b) { return !a.empty() && a == b; }
 bool disagree(std::string_view a, std::string_view b) { return !a.empty() && !b.empty() && a != b; }
 
-// An import leaves out what the API does not return, so an empty attribute says nothing.
+bool is_block_list(const Value& value) {
+  return value.is_compound() && !value.is_keyed() && value.length() > 0 && value.element(0).kind() == ValueKind::Object;
+}
+
+// An import leaves out what the API does not return, so an empty attribute says nothing. Nested blocks count too: all
+// `consul_keys` have one id, and name their keys in blocks.
 bool has_differing_text(const Value& a, const Value& b) {
-  for (size_t i = 0; a.is_compound() && i < a.length(); ++i)
+  for (size_t i = 0; a.is_keyed() && b.is_keyed() && i < a.length(); ++i) {
+    const Value& one = a.element(i);
+    const Value* other = b.find(a.key(i).view());
     if (disagree(text_at(a, a.key(i).view()), text_at(b, a.key(i).view()))) return true;
+    if (other == nullptr || !is_block_list(one) || !is_block_list(*other)) continue;
+    if (!std::ranges::equal(one.elements(), other->elements(), std::not_fn(has_differing_text))) return true;
+  }
   return false;
 }
 
@@ -73,6 +87,25 @@ ObjectKeys ObjectIdentifier::of(const runtime::InstanceChange& change, const Val
     out.location = std::move(claim->location);
   }
   return out;
+}
+
+bool is_trigger_type(std::string_view type) {
+  return type == "terraform_data" || type == "null_resource" || type == "time_sleep";
+}
+
+// Two resources may each manage their own members of one group, under the id of that group.
+bool is_second_address(const ObjectKeys& a, const ObjectKeys& b) {
+  if (!a.is_remote || a.location != b.location || sameness(a, b) != Sameness::Certain) return false;
+  for (size_t i = 0; a.claim.empty() && i < a.value.length(); ++i) {
+    const Value& own = a.value.element(i);
+    const Value* other = b.value.find(a.value.key(i).view());
+    if (own.kind() != ValueKind::Set || other == nullptr || other->kind() != ValueKind::Set || own.length() == 0 ||
+        other->length() == 0)
+      continue;
+    const auto same = [](const Value& x, const Value& y) { return runtime::equivalent(x, y); };
+    if (std::ranges::find_first_of(own.elements(), other->elements(), same) == own.elements().end()) return false;
+  }
+  return true;
 }
 
 bool have_other_names(const ObjectKeys& a, const ObjectKeys& b) {

@@ -9,6 +9,9 @@
 
 namespace pravo::preflight {
 
+// Its objects only order or start other work, so nothing is lost with one.
+bool is_trigger_type(std::string_view type);
+
 // What identifies an object. Each text is empty if it is unknown, and none may be shown.
 struct ObjectKeys {
   std::string source;    // of its provider
@@ -22,11 +25,16 @@ struct ObjectKeys {
   std::string claim;  // by the catalogue: no other object of its provider instance and location has it
   std::string location;
   std::string name;  // the argument behind that, or the conventional name; others may have it too
+
+  // A password, a key or a suffix: it exists only in the state, and a create gives another one.
+  bool is_generated() const { return !is_remote && !is_trigger_type(type); }
 };
 
 enum class Sameness : uint8_t { Different, Unknown, Possible, Certain };
 
 Sameness sameness(const ObjectKeys& a, const ObjectKeys& b);
+// Whether deleting `a` takes away what `b`, at another address, declares.
+bool is_second_address(const ObjectKeys& a, const ObjectKeys& b);
 // Whether both have a name, and not the same one.
 bool have_other_names(const ObjectKeys& a, const ObjectKeys& b);
 

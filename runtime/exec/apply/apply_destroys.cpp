@@ -1,12 +1,14 @@
 // The destroys of an apply: their tasks, and how each object is destroyed.
 #include <utility>
 
+#include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/mocks/test_doubles.h"
 #include "runtime/plan/destroy_sequence.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_parts.h"
 
 namespace pravo::runtime {
@@ -68,6 +70,7 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
     scheduler_.wait_for_an_end(id);
     return Halt::Waiting;
   }
+  if (!destroy.provisioned && !may_delete(change)) return Halt::Failed;
   provider::Provider* provider = PRAVO_AWAIT(provider_for(id, destroy.node->provider));
   const std::string& provider_address = configs_[destroy.node->provider.config].address;
   const ProviderSchema* known = providers_.registry().schema(provider_address);
@@ -130,6 +133,25 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
   call(*provider, traced(change.address, "destroy", apply_call(*provider, *intent, input, output)),
        [this, &destroy, output] { destroyed(destroy, *output); });
   return {};
+}
+
+// The plan could not compare the ids that were unknown.
+bool ApplyWalk::may_delete(const InstanceChange& change) {
+  const std::string address = change.address.to_string();
+  if (context_.test != nullptr || plan_.review.allowed_destroys.contains(address) ||
+      (change.action == Action::DeleteThenCreate && fits_plan(change.before, change.after)))
+    return true;
+  const InstanceChange* holder = declared_.holder_of(change);
+  if (holder == nullptr) return true;
+  const bool is_own = holder->address == change.address;
+  diags_
+      .emit({}, diag::DeleteRefused, address,
+            is_own ? "its replacement is the same object"
+                   : fmt::format("`{}` is the same object", holder->address.to_string()))
+      .address(address)
+      .help(is_own ? "apply again, which forgets the old record"
+                   : "plan again: the plan says how to keep the object, or how to confirm its destroy");
+  return false;
 }
 
 bool ApplyWalk::has_next_action(const Destroy& destroy, TriggerEvent event) {

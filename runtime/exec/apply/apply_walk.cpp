@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/language_traits.h"
@@ -410,6 +411,11 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
     // The state keeps an object that is to be forgotten until there is a new one.
     if (change.action == Action::ForgetThenCreate) ++result_.forgotten;
     state_.put(change.address, config_name(node(id)), std::move(object));
+    if (const InstanceChange* twin = good && context_.test == nullptr ? declared_.add(change, value) : nullptr)
+      diags_
+          .emit(info.range, diag::ManagedTwice, change.address.to_string(),
+                fmt::format("`{}`", twin->address.to_string()))
+          .address(change.address.to_string());
   } else if (output.state && !create) {
     // The provider says that an object which it failed to update is gone.
     state_.remove(change.address);

@@ -7,6 +7,7 @@
 #include "runtime/exec/actions/action_invoker.h"
 #include "runtime/exec/apply/apply_provisioners.h"
 #include "runtime/exec/apply/stage_gates.h"
+#include "runtime/exec/guards/declared_objects.h"
 #include "runtime/exec/preflight/phases.h"
 #include "runtime/exec/walk/walk.h"
 
@@ -82,6 +83,8 @@ class ApplyWalk : public Walk {
                       std::chrono::steady_clock::time_point since);
   Step<> run_destroy(Destroy& destroy);
   Step<> start_destroy(Destroy& destroy);
+  // False, after an error, if the delete would take away an object that is still declared.
+  bool may_delete(const InstanceChange& change);
   void destroyed(Destroy& destroy, const ApplyOutput& output);
   void idle() override;
   InstanceObject new_object(ModuleInstance& module, uint32_t resource, const InstanceAddress& where, Value value,
@@ -100,6 +103,7 @@ class ApplyWalk : public Walk {
   Provisioners provisioners_{{context_, plan_.review, diags_, *this, host_, scheduler_, reporter_, withheld_, state_}};
   preflight::ApplyPhase preflight_{
       {context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_, reporter_}};
+  DeclaredObjects declared_{plan_, context_, providers_.registry()};
   std::unordered_map<std::string, Planned> planned_;  // by address
   std::vector<Destroy> destroys_;                     // by DestroyId
   // As in Terraform, an object that was just changed does not record what its `import` block refers to, so a targeted

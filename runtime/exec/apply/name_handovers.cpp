@@ -11,6 +11,7 @@
 
 #include "ir/diagnostics/preflight.h"
 #include "runtime/plan/object_name.h"
+#include "runtime/plan/rename.h"
 #include "runtime/preflight/claim.h"
 #include "runtime/preflight/findings.h"
 
@@ -66,6 +67,7 @@ class HandoverSearch {
   std::vector<NameHandover> run() {
     for (size_t i = 0; i < plan_.changes.size(); ++i) add(i);
     add_warned();
+    add_other_types();
     std::vector<NameHandover> out;
     for (auto* groups : {&proved_, &possible_})
       for (auto& [key, group] : *groups)
@@ -92,15 +94,41 @@ class HandoverSearch {
     }
   }
 
+  // As when a CNAME record becomes an A record, or the binding of a role becomes a member of it.
+  void add_other_types() {
+    if (std::ranges::count(plan_.changes, Action::Delete, &InstanceChange::action) == 0) return;
+    std::map<std::string, std::pair<NameHandover, std::set<std::string_view>>> groups;  // with their types
+    for (size_t i = 0; i < plan_.changes.size(); ++i) {
+      const InstanceChange& change = plan_.changes[i];
+      const bool is_create = change.action == Action::Create;
+      const Schema* type = is_create || can_move(change) ? rules_of(change).schema : nullptr;
+      if (type == nullptr) continue;
+      for (const SchemaAttribute& attribute : type->block.attributes) {
+        const Value* text = (is_create ? change.after : change.before).find(attribute.name);
+        if (!attribute.required || text == nullptr || text->kind() != ValueKind::String) continue;
+        auto& [group, types] = groups[fmt::format("{}{} {}={}", change.provider, change.provider_key.to_string(),
+                                                  attribute.name, text->as_string())];
+        (is_create ? group.takers : group.releasers).push_back(i);
+        types.insert(change.address.resource.type);
+      }
+    }
+    for (auto& [key, group] : groups)
+      if (group.second.size() > 1) possible_[key] = std::move(group.first);
+  }
+
+  const preflight::TypeRules& rules_of(const InstanceChange& change) {
+    static const preflight::TypeRules kNone;
+    const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(change.provider);
+    const ProviderSchema* schema = config ? providers_.schema(config->provider) : nullptr;
+    return schema == nullptr ? kNone : book_.of(schema, change.address.resource.type);
+  }
+
   void add(size_t index) {
     const InstanceChange& change = plan_.changes[index];
     const bool releases = is_destroy(change.action) || change.action == Action::Update;
     const bool takes = change.action == Action::Create || is_replace(change.action) || change.action == Action::Update;
     if (change.address.resource.mode != ResourceMode::Managed || !(releases || takes)) return;
-    const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(change.provider);
-    const ProviderSchema* schema = config ? providers_.schema(config->provider) : nullptr;
-    if (schema == nullptr) return;
-    const preflight::TypeRules& rules = book_.of(schema, change.address.resource.type);
+    const preflight::TypeRules& rules = rules_of(change);
     const Value before = releases ? change.before.without_deep_marks() : Value();
     const Value after = takes ? change.after.without_deep_marks() : Value();
     if (rules.unique() != nullptr) return add_named(index, rules, before, after);

@@ -10,18 +10,18 @@ namespace pravo::runtime {
 
 namespace {
 
-bool has_path_as_id(const InstanceChange& outer) {
-  const Value* path = outer.before.find("path");
-  return path != nullptr && path->kind() == ValueKind::String && path->as_string() == id_of(outer.before);
+bool has_path_as_id(const Value& outer) {
+  const Value* path = outer.find("path");
+  return path != nullptr && path->kind() == ValueKind::String && path->as_string() == id_of(outer);
 }
 
 // As `namespace = "shop"` names the `kubernetes_namespace_v1` with that id.
-bool names_container(const Value& inner, const InstanceChange& outer) {
-  const std::string_view type = preflight::without_first_version(outer.address.resource.type);
+bool names_container(const Value& inner, std::string_view outer_type, const Value& outer) {
+  const std::string_view type = preflight::without_first_version(outer_type);
   bool is_named = false;
   inner.walk([&](std::span<const PathStep> path, const Value& part) {
     is_named |= !path.empty() && path.back().name.view() == type.substr(type.rfind('_') + 1) &&
-                part.kind() == ValueKind::String && part.as_string() == id_of(outer.before);
+                part.kind() == ValueKind::String && part.as_string() == id_of(outer);
     return !is_named;
   });
   return is_named;
@@ -40,8 +40,8 @@ class ContentSearch {
         if (!instance.current) continue;
         const InstanceObject& record = *instance.current;
         const std::string id = record.value ? std::string(id_of(*record.value)) : id_in_file(record);
-        for (size_t end = id.find_first_of("/."); end != std::string::npos; end = id.find_first_of("/.", end + 1))
-          for (auto [at, last] = containers_.equal_range(std::string_view(id).substr(0, end)); at != last; ++at)
+        for (const std::string_view outer_id : enclosing_ids(id))
+          for (auto [at, last] = containers_.equal_range(outer_id); at != last; ++at)
             if (const InstanceChange& outer = *at->second->destroy;
                 outer.provider == resource->provider && outer.provider_key == record.provider_key &&
                 outer.address.resource.type != resource->address.type)
@@ -56,16 +56,14 @@ class ContentSearch {
     const InstanceChange* change = change_at(where);
     if (change != nullptr && is_destroy(change->action)) return;
     const NodeIndex block = declared_block(with_.graph, where.resource);
-    // Vault gives each mount an accessor.
-    const bool is_inside =
-        names_container(change != nullptr ? change->before : record.value.value_or(Value()), outer) ||
-        (has_path_as_id(outer) && outer.before.find("accessor") != nullptr);
+    const bool is_inside = lies_inside(change != nullptr ? change->before : record.value.value_or(Value()),
+                                       outer.address.resource.type, outer.before);
     const auto object = [&](Objection::Kind kind) {
       verdict.objections.push_back({kind, false, with_.range_of(outer), where.to_string()});
     };
     if (record.prevent_destroy || (block != kNoNode && with_.graph.info(block).prevent_destroy) ||
         (with_.options.is_protected_in_base && with_.options.is_protected_in_base(where.resource))) {
-      if (is_inside || has_path_as_id(outer) || depends_on(block, record, outer))
+      if (is_inside || has_path_as_id(outer.before) || depends_on(block, record, outer))
         object(Objection::Kind::ProtectedContent);
       return;
     }
@@ -95,6 +93,18 @@ class ContentSearch {
 };
 
 }  // namespace
+
+std::vector<std::string_view> enclosing_ids(std::string_view id) {
+  std::vector<std::string_view> out;
+  for (size_t end = id.find_first_of("/."); end != std::string_view::npos; end = id.find_first_of("/.", end + 1))
+    out.push_back(id.substr(0, end));
+  return out;
+}
+
+// Vault gives each mount an accessor.
+bool lies_inside(const Value& inner, std::string_view outer_type, const Value& outer) {
+  return names_container(inner, outer_type, outer) || (has_path_as_id(outer) && outer.find("accessor") != nullptr);
+}
 
 void object_for_contents(const FinishedPlan& with, std::span<Verdict> verdicts) {
   if (with.context.test == nullptr) ContentSearch(with, verdicts).run();

@@ -15,7 +15,8 @@ struct Rename {
   enum class Evidence : uint8_t {
     Proof,
     Resemblance,
-    // No move is proposed for these two.
+    // No move is proposed for these.
+    Several,     // it has equal arguments, but so may other objects
     InDocument,  // a text held the old value and will hold the new one, but perhaps for another tenant
     Ambiguous,   // another destroy or create fits as well
   };

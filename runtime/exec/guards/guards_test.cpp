@@ -100,25 +100,45 @@ TEST_CASE("nothing is built on an object whose refresh was ignored") {
   }
 }
 
-TEST_CASE("an object without a name is renamed only with a neighbour") {
-  const std::vector<std::pair<Rows, bool>> table = {
-      {{{Delete, "t.child", "id=4 parent=1"}, {Create, "t.b", "", "id=? parent=?"}}, true},
-      {{{Delete, "t.child", "id=4 parent=7"}, {Create, "t.b", "", "id=? parent=?"}}, false},
-      {{{Delete, "t.child", "id=4 parent=1"}, {Create, "t.d", "", "id=? parent=?"}}, false},
-      {{{Delete, "t.child[0]", "id=4 parent=1"}, {Create, "t.b[1]", "", "id=? parent=?"}}, false},
-      {{{Delete, "t.one", "id=4 parent=1"}, {Delete, "t.two", "id=3 parent=1"}, {Create, "t.b", "", "id=? parent=?"}},
-       false},
-      {{{Delete, "s.used", "id=2"}, {Create, "s.key", "", "id=?"}}, true},
-      {{{Delete, "s.used", "id=3"}, {Create, "s.key", "", "id=?"}}, false},
-      {{{Delete, "s.unused", "id=2"}, {Create, "s.key", "", "id=?"}}, false}};
-  for (size_t row = 0; row < table.size(); ++row) {
-    Rows rows = table[row].first;
+TEST_CASE("a neighbour tells apart the objects that have equal arguments") {
+  const Rows with_parent = {
+      {Delete, "t.child", "id=4 parent=1"}, {Delete, "t.other", "id=5 parent=7"}, {Create, "t.b", "", "id=? parent=?"}};
+  const Rows with_user = {{Delete, "s.used", "id=2"}, {Delete, "s.unused", "id=3"}, {Create, "s.key", "", "id=?"}};
+  for (auto [rows, renamed] : {std::pair(with_parent, "t.child"), std::pair(with_user, "s.used")}) {
     rows.insert(rows.end(), {{Delete, "t.old", "id=1 name=x parent=2", "", "needs=s.used"},
                              {Create, "t.a", "", "id=? name=x parent=?"}});
     Guarded t(rows);
-    CAPTURE(row);
-    CHECK(t.findings().empty());
-    CHECK(t.plan.review.renames.size() == (table[row].second ? 2 : 1));
+    t.findings();
+    CHECK(t.plan.review.renames.size() == 2);
+    CHECK(t.plan.review.renames.contains(renamed));
+  }
+}
+
+TEST_CASE("equal arguments are a resemblance, and a move only if they fit no other object") {
+  struct Row {
+    Rows changes;
+    const char* findings;
+    size_t moves;
+  };
+  for (const Row& row : std::vector<Row>{
+           {{{Delete, "t.old", "id=1 parent=x"}, {Create, "t.a", "", "id=? parent=x"}}, "", 1},
+           {{{Delete, "t.old", "id=1 parent=x"}, {Create, "t.a", "", "id=? parent=y"}}, "", 0},
+           {{{Delete, "t.old", "id=1"}, {NoOp, "t.b", "id=2", "id=2"}, {Create, "t.a", "", "id=?"}}, "", 1},
+           {{{Delete, "t.old[0]", "id=1"},
+             {Delete, "t.old[1]", "id=2"},
+             {Create, "t.a[0]", "", "id=?"},
+             {Create, "t.a[1]", "", "id=?"}},
+            "",
+            2},
+           {{{Delete, "t.old", "id=1"}, {Create, "t.a", "", "id=?"}, {Create, "t.b", "", "id=?"}},
+            "warning move-missing",
+            0},
+           {{{Delete, "t.a[\"leaver\"]", "id=1"}, {Create, "t.a[\"joiner\"]", "", "id=?"}},
+            "warning move-missing",
+            0}}) {
+    Guarded t(row.changes);
+    CHECK(t.findings() == row.findings);
+    CHECK(t.plan.review.renames.size() == row.moves);
   }
 }
 
@@ -146,7 +166,8 @@ TEST_CASE("an object moves as its siblings do, unless their list is reordered") 
                {Delete, "s.web_key[1]", "id=2"},
                {Create, "module.app[\"web\"].s.key[1]", "", "id=?"},
                {Delete, "s.red", "id=3"},
-               {Create, "module.app.s.green", "", "id=?"}};
+               {Create, "module.app.s.green", "", "id=?"},
+               {Create, "module.app.s.blue", "", "id=?"}};
   for (const bool is_kept : {true, false}) {
     Guarded t(rows);
     t.findings();

@@ -37,7 +37,7 @@ void object_for_imports(const FinishedPlan& with, std::span<Verdict> verdicts) {
         verdict.objections.push_back({kind, is_proved, with.range_of(import), import.address.to_string(), &import});
       };
       if (verdict.destroy == &import) {
-        if (old.is_remote && import.reason != ActionReason::ReplaceByRequest)
+        if (!preflight::is_trigger_type(old.type) && import.reason != ActionReason::ReplaceByRequest)
           object(Objection::Kind::ReplacedImport, true);
       } else if (is_specification && verdict.destroy->action == Action::Delete && !old.id.empty() &&
                  keys.provider == old.provider && keys.type == old.type && import.import.id == old.id) {

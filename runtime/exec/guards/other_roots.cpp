@@ -4,8 +4,10 @@
 
 #include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/preflight.h"
+#include "runtime/exec/guards/contents.h"
 #include "runtime/exec/guards/read_objects.h"
 #include "runtime/exec/guards/verdict_text.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/show/publication.h"
 
 namespace pravo::runtime {
@@ -15,17 +17,21 @@ namespace {
 using preflight::ObjectKeys;
 using preflight::Sameness;
 
-// sameness() compares no other attribute.
+// For an object that stays, these are enough to tell which one it is, and where it lies.
 Value string_attributes(const Value& object) {
   std::vector<std::pair<Str, Value>> out;
   for (size_t i = 0; object.is_compound() && i < object.length(); ++i)
-    if (object.element(i).kind() == ValueKind::String) out.emplace_back(object.key(i), object.element(i));
+    if (object.element(i).kind() == ValueKind::String || object.key(i).view() == "metadata")
+      out.emplace_back(object.key(i), object.element(i));
   return Value::object(std::move(out));
 }
 
 // Two objects can be the same only if they share one of these.
-std::vector<std::string> search_keys(const ObjectKeys& keys) {
+std::vector<std::string> search_keys(const RootObject& object) {
+  const ObjectKeys& keys = object.keys;
   std::vector<std::string> out;
+  if (!object.block.empty()) out.push_back(object.block);
+  if (!keys.is_remote) return out;
   if (!keys.claim.empty()) out.push_back(keys.claim);
   for (const std::string* text : {&keys.id, &keys.name})
     if (!text->empty())
@@ -50,7 +56,11 @@ Sameness sameness_of_roots(const ObjectOfRoot& a, const ObjectOfRoot& b) {
   const bool has_its_name = one.claim.empty() || other.claim.empty()
                                 ? one.provider == other.provider && !one.name.empty() && one.name == other.name
                                 : one.claim == other.claim;
-  return has_its_name ? Sameness::Possible : same;
+  // A key or a password has no name, but its block may have moved to the other root.
+  const bool has_its_block = a.object->use == RootObject::Use::Destroy && b.object->use == RootObject::Use::Create &&
+                             !a.object->block.empty() && a.object->block == b.object->block &&
+                             fits_plan(one.value, other.value);
+  return has_its_name || has_its_block ? Sameness::Possible : same;
 }
 
 // False if the other root has no objection.
@@ -82,6 +92,38 @@ bool report_wanted_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& wa
   return true;
 }
 
+bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& kept, Diagnostics& out) {
+  const RootObject& outer = *destroy.object;
+  const RootObject& inner = *kept.object;
+  if (outer.keys.source != inner.keys.source || outer.keys.provider != inner.keys.provider ||
+      outer.keys.type == inner.keys.type || !lies_inside(inner.keys.value, outer.keys.type, outer.keys.value))
+    return false;
+  const std::string what = fmt::format("seems to contain {}`{}` of the root `{}`",
+                                       inner.is_protected ? "the protected " : "", inner.address, kept.root->label);
+  Diagnostics found;
+  (inner.is_protected ? found.emit({}, diag::ProtectedDestroy, outer.address, what)
+                      : found.emit({}, diag::DestroyStillUsed, outer.address, what))
+      .address(outer.address)
+      .help(
+          "to destroy it with its contents, list its address in `allow_destroy` of the `plan` block in this root's "
+          "`pravoc.hcl`");
+  if (destroy.root->is_strict) found.set_severity(Severity::Error);
+  out.append(std::move(found));
+  return true;
+}
+
+// One finding is enough: two roots with one state would have one for each object.
+bool report_managed_twice(const ObjectOfRoot& first, const ObjectOfRoot& second, Diagnostics& out) {
+  if (second.object->use != RootObject::Use::Keep || first.object->keys.claim.empty() ||
+      !preflight::is_second_address(first.object->keys, second.object->keys))
+    return false;
+  if (std::ranges::count(out.all(), diag::ManagedTwice.kind, &Diagnostic::kind) == 0)
+    out.emit({}, diag::ManagedTwice, first.object->address,
+             fmt::format("`{}` of the root `{}`", second.object->address, second.root->label))
+        .address(first.object->address);
+  return true;
+}
+
 bool report_created_twice(const ObjectOfRoot& first, const ObjectOfRoot& second, Diagnostics& out) {
   if (second.object->use != RootObject::Use::Create || first.object->keys.claim.empty() ||
       sameness(first.object->keys, second.object->keys) != Sameness::Certain)
@@ -107,16 +149,24 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
   const auto add = [&](RootObject::Use use, const InstanceChange& change) {
     ObjectKeys keys = use == Create || use == Read ? identifier.after(change) : identifier.before(change);
     // The path of a local file starts at its root.
-    if (!keys.is_remote || keys.source.ends_with("/hashicorp/local") || (use == Keep && keys.claim.empty())) return;
+    const bool may_move = change.action == Action::Create || change.action == Action::Delete;
+    if (!(keys.is_remote || (may_move && keys.is_generated())) || keys.source.ends_with("/hashicorp/local") ||
+        (use == Keep && keys.claim.empty() && enclosing_ids(keys.id).empty()))
+      return;
+    const InstanceObject* record = prior_object(plan, change);
+    const NodeIndex node = declared_block(with.graph, change.address.resource);
+    const std::string block = may_move ? change.address.resource.local_text() + change.address.key.to_string() : "";
     const bool comes_back =
         use == Destroy && is_replace(change.action) && !have_other_names(keys, identifier.after(change));
     if (use == Read) keys.claim.clear();
     const auto server = plan.servers.find(keys.provider);
     keys.provider = server == plan.servers.end() ? label : std::to_string(server->second);
     keys.schema = nullptr;
-    keys.value = string_attributes(keys.value);
-    out.objects.push_back({use, shown(change.address.to_string()), std::move(keys), comes_back,
-                           use == Destroy ? shown(how_to_forget(with, change)) : ""});
+    if (!may_move) keys.value = string_attributes(keys.value);
+    out.objects.push_back(
+        {use, shown(change.address.to_string()), std::move(keys), comes_back,
+         use == Destroy ? shown(how_to_forget(with, change)) : "", block,
+         (record != nullptr && record->prevent_destroy) || (node != kNoNode && with.graph.info(node).prevent_destroy)});
   };
   for (const InstanceChange& change : plan.changes) {
     if (is_destroy(change.action) && !with.options.allows_destroy(change.address)) add(Destroy, change);
@@ -139,18 +189,28 @@ std::vector<Diagnostics> judge_roots(std::span<const RootObjects> roots) {
     for (const RootObjects& root : roots)
       for (const RootObject& object : root.objects)
         if (object.use == use)
-          for (std::string& key : search_keys(object.keys))
-            wanted.emplace(std::move(key), ObjectOfRoot{&root, &object});
+          for (std::string& key : search_keys(object)) wanted.emplace(std::move(key), ObjectOfRoot{&root, &object});
+  std::multimap<std::string_view, ObjectOfRoot> contents;  // by the id of a possible container
+  for (const bool is_protected : {true, false})
+    for (const RootObjects& root : roots)
+      for (const RootObject& object : root.objects)
+        if (object.use == Keep && object.is_protected == is_protected)
+          for (const std::string_view id : enclosing_ids(object.keys.id))
+            contents.emplace(id, ObjectOfRoot{&root, &object});
   const auto judge = [&](const ObjectOfRoot& own, Diagnostics& diags) {
-    const auto report = own.object->use == Destroy ? report_wanted_elsewhere : report_created_twice;
-    for (const std::string& key : search_keys(own.object->keys))
+    const auto report = own.object->use == Destroy ? report_wanted_elsewhere
+                        : own.object->use == Keep  ? report_managed_twice
+                                                   : report_created_twice;
+    for (const std::string& key : search_keys(*own.object))
       for (auto [at, end] = wanted.equal_range(key); at != end; ++at)
         if (at->second.root != own.root && report(own, at->second, diags)) return;
+    for (auto [at, end] = contents.equal_range(own.object->keys.id); own.object->use == Destroy && at != end; ++at)
+      if (at->second.root != own.root && report_contents_elsewhere(own, at->second, diags)) return;
   };
   std::vector<Diagnostics> out(roots.size());
   for (size_t i = 0; i < roots.size(); ++i)
     for (const RootObject& object : roots[i].objects)
-      if (object.use == Destroy || object.use == Create) judge({&roots[i], &object}, out[i]);
+      if (object.use != Import && object.use != Read) judge({&roots[i], &object}, out[i]);
   return out;
 }
 

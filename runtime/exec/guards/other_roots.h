@@ -17,6 +17,8 @@ struct RootObject {
   preflight::ObjectKeys keys;  // equal `provider`s are proved to reach the same objects
   bool comes_back = false;     // of a destroy: a replacement takes its name
   std::string advice{};        // of a destroy: how to keep the object
+  std::string block{};         // of a destroy or a create: its type and name
+  bool is_protected = false;
 };
 
 struct RootObjects {

@@ -7,8 +7,12 @@
 #include <fmt/ranges.h>
 #include <re2/re2.h>
 
+#include "runtime/exec/guards/declared_objects.h"
+#include "runtime/exec/guards/generated_values.h"
 #include "runtime/exec/guards/renames.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_parts.h"
+#include "runtime/plan/rename.h"
 
 namespace pravo::runtime {
 
@@ -66,10 +70,37 @@ void object_for_renames(const FinishedPlan& with, std::span<Verdict> verdicts) {
     }
 }
 
+// As when a `random_string` becomes a `random_password`: an object that held the old value gets the new one.
+void object_for_retyped_values(const FinishedPlan& with, std::span<Verdict> verdicts) {
+  for (Verdict& verdict : verdicts) {
+    const InstanceChange& old = *verdict.destroy;
+    if (!can_move(old) || !verdict.keys.is_generated() || with.plan.mode != PlanMode::Normal) continue;
+    const auto is_successor = [&](const InstanceChange& create) {
+      return create.action == Action::Create && create.provider == old.provider &&
+             create.address.resource.type != verdict.keys.type && create.address.key == old.address.key &&
+             create.address.resource.name == old.address.resource.name &&
+             create.address.resource.module->text() == old.address.resource.module->text();
+    };
+    const auto create = std::ranges::find_if(with.plan.changes, is_successor);
+    if (create == with.plan.changes.end()) continue;
+    const std::vector<Str> values = generated_values(verdict.keys);
+    const auto switches = [&](const InstanceChange& user) {
+      const NodeIndex block = declared_block(with.graph, user.address.resource);
+      return (user.action == Action::Update || is_replace(user.action)) && block != kNoNode &&
+             switch_from(values, user.before.without_deep_marks(), user.after) != Switch::None &&
+             with.graph.depends_on(block, declared_block(with.graph, create->address.resource));
+    };
+    if (std::ranges::any_of(with.plan.changes, switches))
+      verdict.objections.push_back(
+          {Objection::Kind::Create, false, with.range_of(*create), create->address.to_string(), &*create});
+  }
+}
+
 }  // namespace
 
 void object_for_creates(const FinishedPlan& with, std::span<Verdict> verdicts) {
   object_for_renames(with, verdicts);
+  object_for_retyped_values(with, verdicts);
   std::multimap<std::string, Verdict*> destroyed;
   for (Verdict& verdict : verdicts)
     if (verdict.destroy->deposed.empty())
@@ -113,24 +144,26 @@ void object_for_creates(const FinishedPlan& with, std::span<Verdict> verdicts) {
   }
 }
 
-// As after `pravoc import` without `state rm`. Some types give all objects one id, so the unique name must agree too.
+// As after `pravoc import` without `state rm`.
 void object_for_second_addresses(const FinishedPlan& with, std::span<Verdict> verdicts) {
-  std::multimap<std::string_view, Verdict*> by_id;
-  for (Verdict& verdict : verdicts)
-    if (!verdict.keys.claim.empty() && verdict.destroy->action == Action::Delete)
-      by_id.emplace(verdict.keys.id, &verdict);
-  preflight::ObjectIdentifier identifier = with.identifier();
-  for (const InstanceChange& kept : with.plan.changes) {
-    if (by_id.empty() || kept.is_import() || (kept.action != Action::NoOp && kept.action != Action::Update)) continue;
-    for (auto [at, end] = by_id.equal_range(id_of(kept.before)); at != end; ++at) {
-      Verdict& verdict = *at->second;
-      const ObjectKeys keys = identifier.before(kept);
-      const Sameness same = sameness(verdict.keys, keys);
-      if (verdict.destroy->deposed.empty() && keys.claim == verdict.keys.claim &&
-          keys.location == verdict.keys.location && same == Sameness::Certain)
-        verdict.objections.push_back(
-            {Objection::Kind::SecondAddress, true, with.range_of(kept), kept.address.to_string()});
-    }
+  if (with.context.test != nullptr) return;
+  DeclaredObjects declared(with.plan, with.context, with.providers);
+  for (Verdict& verdict : verdicts) {
+    const InstanceChange& destroy = *verdict.destroy;
+    const bool comes_back = is_replace(destroy.action) && fits_plan(destroy.before, destroy.after);
+    if (const InstanceChange* kept = comes_back ? nullptr : declared.holder_of(destroy))
+      verdict.objections.push_back(
+          {Objection::Kind::SecondAddress, true, with.range_of(*kept), kept->address.to_string()});
+  }
+}
+
+void forget_deposed_twins(Plan& plan, const RunContext& context, const PlanOptions& options,
+                          provider::Registry& providers) {
+  DeclaredObjects declared(plan, context, providers);
+  for (InstanceChange& change : plan.changes) {
+    if (change.deposed.empty() || change.action != Action::Delete || options.allows_destroy(change.address)) continue;
+    if (const InstanceChange* kept = declared.holder_of(change); kept != nullptr && kept->address == change.address)
+      change.action = Action::Forget;
   }
 }
 

@@ -12,6 +12,7 @@
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_name.h"
 #include "runtime/plan/rename.h"
+#include "runtime/plan/secret_flow.h"
 
 namespace pravo::runtime {
 
@@ -23,6 +24,7 @@ using preflight::Sameness;
 struct End {
   const InstanceChange* change;
   preflight::ObjectKeys keys;
+  NodeIndex block = kNoNode;  // of a create
   bool is_paired = false;
 
   const ResourceAddress& resource() const { return change->address.resource; }
@@ -44,10 +46,13 @@ bool have_parallel_keys(const Ends& pair, const Ends& other) {
   return before == after || (before == instance_keys(*other.first) && after == instance_keys(*other.second));
 }
 
-// Whether the id contains a required argument, as a grant's does. Those of a volume do not identify it.
-bool has_id_from_arguments(const End& old) {
-  return std::ranges::any_of(required_texts(old.keys),
-                             [&](std::string_view text) { return old.keys.id.find(text) != std::string::npos; });
+// A provider may store a document in another form, and a rename often comes with the first tags.
+bool fits_argument(std::string_view name, const Value& stored, const Value& planned) {
+  if (fits_plan(stored, planned)) return true;
+  if (name.starts_with("tags") || name.ends_with("labels")) return is_unset(stored) || is_unset(planned);
+  const Value document = json_document(scalar_text(stored));
+  return document.is_compound() &&
+         (planned.is_null() ? is_unset(document) : equivalent(document, json_document(scalar_text(planned))));
 }
 
 // A part of an argument is not enough: one document may hold the passwords of several teams.
@@ -63,9 +68,18 @@ bool fills_same_argument(const End& old, const Ends& user) {
   return false;
 }
 
-// A password, a key or a suffix: it exists only in the state, and a create gives another one.
-bool is_generated(const End& end) {
-  return !end.keys.is_remote && end.keys.type != "terraform_data" && end.keys.type != "null_resource";
+bool is_generated(const End& end) { return end.keys.is_generated(); }
+
+// Under other keys, one tenant has left and another has joined.
+bool have_other_keys(const End& old, const End& create) {
+  const auto before = instance_keys(old);
+  const auto after = instance_keys(create);
+  return before != after && std::ranges::equal(before, after, {}, &InstanceKey::kind, &InstanceKey::kind);
+}
+
+// Whether it is an end of a rename that would lose something.
+bool may_be_lost(const End& end) {
+  return (can_move(*end.change) || end.change->action == Action::Create) && !preflight::is_trigger_type(end.keys.type);
 }
 
 // By which other objects refer to it.
@@ -108,6 +122,7 @@ class RenameSearch {
         continue;
       ends_.push_back(
           {&change, change.action == Action::Create ? identifier.after(change) : identifier.before(change)});
+      if (change.action == Action::Create) ends_.back().block = declared_block(with.graph, change.address.resource);
       if (is_kept_by_move) add_anchor({&ends_.back(), &ends_.back()});
     }
     const bool has_generated = std::ranges::any_of(ends_, is_generated);
@@ -140,8 +155,6 @@ class RenameSearch {
     for (size_t known = SIZE_MAX; known != found_.size();) {
       known = found_.size();
       pair_by(name_of, std::bind_front(&RenameSearch::fits, this));
-      pair_by([](const End& end) { return fmt::format("{}", fmt::join(required_texts(end.keys), "\n")); },
-              [this](const End& old, const End& create) { return has_id_from_arguments(old) && fits(old, create); });
       pair_by([](const End& end) { return end.change->action == Action::NoOp ? "" : end.keys.type; }, is_linked);
       pair_by([](const End& end) { return end.resource().name; }, is_linked);
       if (known == found_.size()) pair_like_siblings();
@@ -149,16 +162,33 @@ class RenameSearch {
         pair_by(name_of, [this](const End& old, const End& create) {
           return old.keys.is_remote && may_be_same(old, create) && has_same_texts(old.keys, create.keys);
         });
+      if (known == found_.size()) pair_equal_arguments();
     }
     add_unpaired_switches();
+    add_unpaired_lookalikes();
     return std::move(found_);
   }
 
  private:
+  static constexpr size_t kMostLookalikes = 1000;  // that one destroy is compared with
   using Matches = llvm::function_ref<bool(const End&, const End&)>;
 
   bool fits(const End& old, const End& create) const {
-    return fits_plan(old.keys.value, create.keys.value) && may_be_same(old, create);
+    const Value& planned = create.keys.value;
+    for (size_t i = 0; planned.is_keyed() && i < planned.length(); ++i) {
+      const std::string_view name = planned.key(i).view();
+      const Value* stored = old.keys.value.find(name);
+      if (stored == nullptr || !(fits_argument(name, *stored, planned.element(i)) || is_ignored(create, name)))
+        return false;
+    }
+    return may_be_same(old, create);
+  }
+
+  bool is_ignored(const End& create, std::string_view name) const {
+    if (create.block == kNoNode) return false;
+    const ResourceInfo& info = with_.graph.info(create.block);
+    return std::ranges::any_of(info.ignore_changes,
+                               [&](const Path& path) { return !path.empty() && path[0].name.view() == name; });
   }
 
   // A name counts only within one parent. If an argument has named an object that is not renamed, and is now unknown,
@@ -189,6 +219,62 @@ class RenameSearch {
       (end.change->action == Action::Create ? creates : objects).push_back(&end);
     }
     for (const auto& [key, group] : groups) add_unique_pairs(group.first, group.second, matches);
+  }
+
+  // A value that goes with all of its users is not lost. Their own renames have been looked for.
+  bool goes_with_users(const End& old, const std::set<const InstanceChange*>& renamed) {
+    if (all_users_.empty())
+      for (const InstanceChange& change : with_.plan.changes)
+        if (const InstanceObject* record = prior_object(with_.plan, change); record != nullptr && record->dependencies)
+          for (const Str& dependency : *record->dependencies) {
+            bool& has_staying = all_users_[dependency.view()];
+            has_staying |= change.action != Action::Delete || renamed.contains(&change);
+          }
+    const auto found = all_users_.find(old.resource().static_text());
+    return found != all_users_.end() && !found->second;
+  }
+
+  // Whatever the arguments are called. The instances of a block are often alike, and then their keys tell them apart.
+  void pair_equal_arguments() {
+    const size_t known = found_.size();
+    // All passwords of one length are alike, and a move must not give a joiner the object of a leaver.
+    const auto equal = [this](const End& old, const End& create) {
+      return old.keys.is_remote && !have_other_keys(old, create) && fits(old, create);
+    };
+    const auto texts = [](const End& end) { return fmt::format("{}.", fmt::join(required_texts(end.keys), "\n")); };
+    const auto is_unique = [&](llvm::function_ref<std::string(const End&)> key_of) {
+      pair_by([&](const End& end) { return may_be_lost(end) ? key_of(end) : ""; }, equal);
+      return known != found_.size();
+    };
+    const auto keys = [](const End& end) {
+      std::string out = ".";
+      for (const InstanceKey& key : instance_keys(end)) out += key.to_string();
+      return out;
+    };
+    if (!is_unique([](const End& end) { return end.keys.type; }) && !is_unique(texts)) is_unique(keys);
+  }
+
+  void add_unpaired_lookalikes() {
+    std::set<const InstanceChange*> reported;
+    for (const Rename& rename : found_) reported.insert(rename.destroy);
+    std::multimap<std::pair<NameScope, std::string_view>, const End*> creates;  // by name
+    for (const End& end : ends_)
+      if (!end.is_paired && end.change->action == Action::Create)
+        creates.emplace(std::pair(name_scope(*end.change), std::string_view(end.keys.name)), &end);
+    const auto add = [&](const End& old) {
+      for (const std::string_view name : {std::string_view(old.keys.name), std::string_view()}) {
+        auto [at, end] = creates.equal_range({name_scope(*old.change), name});
+        for (size_t tried = 0; at != end && tried < kMostLookalikes && !reported.contains(old.change); ++at, ++tried)
+          if (fits(old, *at->second) && !(is_generated(old) && have_other_keys(old, *at->second))) {
+            found_.push_back({old.change, at->second->change, Rename::Evidence::Several});
+            reported.insert(old.change);
+          }
+      }
+    };
+    for (const End& old : ends_)
+      if (can_move(*old.change) && old.keys.is_remote) add(old);
+    for (const End& old : ends_)
+      if (can_move(*old.change) && is_generated(old) && !goes_with_users(old, reported)) add(old);
   }
 
   // If `web_role` becomes `app.web.role`, then `web_key` becomes `app.web.key`. A word that a rename drops, such as the
@@ -288,12 +374,8 @@ class RenameSearch {
       if (const auto [user, next] = at->second; found != Switch::InPlace && depends_on(*next, *pair.second))
         found = std::max(found, std::min(user == next ? Switch::InPlace : Switch::InDocument,
                                          switch_from(values, user->keys.value, next->change->after)));
-    // Under other keys, one tenant has left a shared document and another has joined it.
-    const auto before = instance_keys(*pair.first);
-    const auto after = instance_keys(*pair.second);
-    const bool has_other_keys =
-        before != after && std::ranges::equal(before, after, {}, &InstanceKey::kind, &InstanceKey::kind);
-    if (found == Switch::InPlace || (found == Switch::InDocument && !has_other_keys)) switched_.insert(pair);
+    if (found == Switch::InPlace || (found == Switch::InDocument && !have_other_keys(*pair.first, *pair.second)))
+      switched_.insert(pair);
     return found == Switch::InPlace;
   }
 
@@ -326,6 +408,7 @@ class RenameSearch {
   std::deque<End> staying_;                                      // changed at their addresses
   std::multimap<std::string_view, Ends> staying_users_;          // by recorded dependency
   std::multimap<std::string_view, const InstanceChange*> held_;  // deleted and unchanged objects, by handles_of()
+  std::map<std::string_view, bool, std::less<>> all_users_;      // by recorded dependency: whether one of them stays
   std::set<Ends> switched_;
   std::vector<Rename> found_;
   std::set<Words> added_words_;  // by renames that drop none, and not yet tried

@@ -1,6 +1,7 @@
 #include "runtime/exec/guards/verdict_text.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include <fmt/format.h>
@@ -24,8 +25,9 @@ bool has_managed_object(const Plan& plan, const std::string& address) {
 
 class VerdictText {
  public:
-  VerdictText(const FinishedPlan& with, const Verdict& verdict, const Objection& objection, Diagnostics& diags)
-      : with_(with), destroy_(*verdict.destroy), objection_(objection), diags_(diags) {}
+  VerdictText(const FinishedPlan& with, const Verdict& verdict, const Objection& objection, Diagnostics& diags,
+              size_t alike)
+      : with_(with), destroy_(*verdict.destroy), objection_(objection), diags_(diags), alike_(alike) {}
 
   void report() {
     using enum Objection::Kind;
@@ -74,7 +76,8 @@ class VerdictText {
   static constexpr std::string_view kToDestroy = "to destroy it with its contents";
 
   void advise(Diagnostics::Builder report, const std::string& to_keep, std::string_view otherwise = kToDestroy) const {
-    const std::string path(superseded_path(destroy_.address.resource.name));
+    const std::string path = alike_ > 0 ? destroy_.address.resource.to_string()
+                                        : std::string(superseded_path(destroy_.address.resource.name));
     report.address(objection_.kind == Objection::Kind::Import ? other_ : address_)
         .help(fmt::format("{}; {}, pass `-allow-destroy={}`", to_keep, otherwise,
                           shell_word(path.empty() ? address_ : path)));
@@ -137,7 +140,9 @@ class VerdictText {
                              : objection_.change->action == Action::Update
                                  ? fmt::format("gives its name to `{}`", other_)
                                  : fmt::format("creates the same object as `{}`", other_);
-    advise(diags_.emit(with_.range_of(destroy_), diag::MoveMissing, address_, what), how_to_keep_created(is_proposed),
+    advise(diags_.emit(with_.range_of(destroy_), diag::MoveMissing, address_,
+                       alike_ == 0 ? what : fmt::format("{}; likewise for {} more of its instances", what, alike_)),
+           how_to_keep_created(is_proposed),
            objection_.is_proved ? kToDestroy : "if the new one is another object or a rotation");
   }
 
@@ -150,6 +155,7 @@ class VerdictText {
   const InstanceChange& destroy_;
   const Objection& objection_;
   Diagnostics& diags_;
+  const size_t alike_;  // the other instances that this finding stands for
   const std::string address_ = destroy_.address.to_string();
   const std::string& other_ = objection_.address;
   const bool is_specification_ = traits_of(destroy_.address.resource).path_addresses;
@@ -173,13 +179,29 @@ std::string how_to_forget(const FinishedPlan& with, const InstanceChange& destro
 }
 
 void report_wanted_objects(const FinishedPlan& with, Diagnostics& diags) {
+  const std::vector<Verdict> verdicts = judge_destroys(with);
+  // When a list shifts, each of its later elements is created again at its neighbour's address.
+  const auto shifted_block = [](const Verdict& verdict) {
+    const InstanceChange* create = verdict.objections.empty() ? nullptr : verdict.objections.front().change;
+    const bool is_shift = create != nullptr && verdict.objections.front().kind == Objection::Kind::Create &&
+                          create->action != Action::Create &&
+                          create->address.resource == verdict.destroy->address.resource;
+    return is_shift ? create->address.resource.to_string() : "";
+  };
+  std::map<std::string, size_t> shifted;
+  for (const Verdict& verdict : verdicts) ++shifted[shifted_block(verdict)];
   std::set<std::string> modules;
-  for (const Verdict& verdict : judge_destroys(with))
+  for (const Verdict& verdict : verdicts) {
+    const std::string block = shifted_block(verdict);
+    const size_t instances = block.empty() ? 1 : std::exchange(shifted[block], 0);
     for (const Objection& objection : verdict.objections) {
-      if (objection.kind >= Objection::Kind::ReplacedMove && &objection != verdict.objections.data()) break;
+      if (instances == 0 ||
+          (objection.kind >= Objection::Kind::ReplacedMove && &objection != verdict.objections.data()))
+        break;
       if (objection.old_module.empty() || modules.insert(objection.old_module).second)
-        VerdictText(with, verdict, objection, diags).report();
+        VerdictText(with, verdict, objection, diags, instances - 1).report();
     }
+  }
 }
 
 }  // namespace pravo::runtime

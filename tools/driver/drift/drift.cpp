@@ -7,6 +7,7 @@
 
 #include "ir/diagnostics/preflight.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/guards/other_roots.h"
 #include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
@@ -21,7 +22,8 @@ namespace {
 
 class DriftReader : public RunListener {
  public:
-  DriftReader(RootRuns& runs, RootDrift& out) : runs_(runs), out_(out) {}
+  DriftReader(RootRuns& runs, RootDrift& out, runtime::RootObjects& objects)
+      : runs_(runs), out_(out), objects_(objects) {}
 
   // False after an error.
   bool read(const RunSettings& settings, std::vector<std::string> exclusions) {
@@ -50,6 +52,9 @@ class DriftReader : public RunListener {
     if (!plan_) return false;
     static_cast<ClassifiedDrift&>(out_) = classify_drift(*plan_, *run->context().order, run->schemas(), context);
     std::ranges::move(listed.gained(*plan_), std::back_inserter(out_.gained));
+    objects_ = runtime::list_root_objects({*plan_, run->context(), *options, run->providers(), {}, run->diags},
+                                          out_.root.label());
+    std::erase_if(objects_.objects, [](const auto& one) { return one.use != runtime::RootObject::Use::Keep; });
     if (const size_t unread = count_objects(); unread > 0 && result.ok)
       out_.errors.push_back(
           fmt::format("{} of its objects wait for an unapplied change, and were not compared", unread));
@@ -107,6 +112,7 @@ class DriftReader : public RunListener {
 
   RootRuns& runs_;
   RootDrift& out_;
+  runtime::RootObjects& objects_;
   std::unique_ptr<runtime::Plan> plan_;
   std::set<std::string> doubted_;  // the objects that differ from the state, if the right server has answered
 };
@@ -155,10 +161,11 @@ void judge_gained_members(std::vector<RootDrift>& roots, const RunSettings& sett
 std::vector<RootDrift> find_drift(const std::vector<affected::AffectedRoot>& roots, RunSettings settings,
                                   const std::vector<std::string>& exclusions, const PreviewHost& host) {
   settings.lock = false;
-  settings.incremental = settings.strict = false;
+  settings.incremental = settings.strict = settings.protect_data = false;
   settings.preflight = PreflightMode::Off;
   settings.lazy_ephemeral = true;
   std::vector<RootDrift> out(roots.size());
+  std::vector<runtime::RootObjects> objects(roots.size());
   RootRuns runs(host);
   std::atomic<size_t> next = 0;
   RootRuns::on_workers([&] {
@@ -166,10 +173,13 @@ std::vector<RootDrift> find_drift(const std::vector<affected::AffectedRoot>& roo
       out[i].root = roots[i];
       if (std::string obstacle = runs.obstacle(roots[i]); !obstacle.empty())
         out[i].errors.push_back(std::move(obstacle));
-      else if (!DriftReader(runs, out[i]).read(settings, exclusions) && out[i].errors.empty())
+      else if (!DriftReader(runs, out[i], objects[i]).read(settings, exclusions) && out[i].errors.empty())
         out[i].errors.emplace_back("the read did not finish");
     }
   });
+  // Two roots that manage one object are each other's drift.
+  const std::vector<Diagnostics> found = runtime::judge_roots(objects);
+  for (size_t i = 0; i < roots.size(); ++i) runs.report(roots[i], Compilation(), found[i]);
   judge_gained_members(out, settings, host.environment);
   return out;
 }

@@ -40,6 +40,27 @@ class WithVault(Roots):
         self.says("apply -strict -auto-approve ./...", "1 imported", "1 forgotten")
         self.assertIsNotNone(server.call("GET", "ledger/mark"))
 
+    def test_a_mount_contains_the_secret_of_another_root(self):
+        self.start("store", "app")
+        secret = block('resource "vault_kv_secret" "a"', 'path = "${local.up}/settings"', 'data_json = "{}"', "%s")
+        self.write({"store/main.tf": MOUNT + output("vault_mount.a.path"), "app/main.tf": reads("store") + secret % ""})
+        self.apply("./...")
+        self.pravoc("plan", "-strict", "./...")
+        self.write("store/main.tf", MOUNT.replace("type", "seal_wrap = true\ntype") + output("vault_mount.a.path"))
+        for line, code in ("", "destroy-still-used"), ("lifecycle { prevent_destroy = true }", "protected-destroy"):
+            self.write("app/main.tf", reads("store") + secret % line)
+            self.says("plan -strict ./...", "`vault_kv_secret.a` of the root `app`", f"[{code}]", code=1)
+
+    def test_two_roots_overwrite_one_policy(self):
+        self.start("a", "b")
+        self.write({"a/main.tf": POLICY, "b/main.tf": POLICY.replace("narrow", "wide")})
+        for root in "ab":
+            self.apply(cwd=root)
+        self.says("plan -strict ./...", "`vault_policy.a` of the root `b` are one object", "[managed-twice]")
+        self.says("drift ./...", "of the root `b` are one object", code=2)
+        self.write("b/main.tf", POLICY.replace("reader", "writer"))
+        self.assertNotIn("managed-twice", self.says("plan ./..."))
+
     def test_another_object_of_the_same_name_is_not_destroyed(self):
         server = self.start(".")
         self.write(MOUNT)

@@ -72,7 +72,7 @@ class Verdicts(Depot):
         text = password("LABEL") + resource("terraform_data.user", "triggers_replace = { KEY = %s }" % (
             "random_password.LABEL.result"))
         self.change(text.replace("LABEL", "a"), text.replace("LABEL", "b").replace("KEY", "other_tenant"))
-        self.assertNotIn("moved {", self.says("plan -strict"))
+        self.assertNotIn("moved {", self.says("plan -strict", "resembles it", code=1))
         self.write(text.replace("LABEL", "b"))
         self.says("plan -generate-moves-out=moves.tf", NOT_PROVED)
         self.keeps_all()

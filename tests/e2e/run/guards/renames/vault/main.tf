@@ -20,3 +20,19 @@ resource "vault_token" "reader" {
 resource "vault_token" "writer" {
   policies = ["orders"]
 }
+
+resource "vault_auth_backend" "machines" {
+  type = "approle"
+  path = "machines"
+}
+
+resource "vault_approle_auth_backend_role" "builder" {
+  backend   = vault_auth_backend.machines.path
+  role_name = "builder"
+}
+
+# The provider stores its unset metadata as an empty JSON object.
+resource "vault_approle_auth_backend_role_secret_id" "builder" {
+  backend   = vault_auth_backend.machines.path
+  role_name = vault_approle_auth_backend_role.builder.role_name
+}

@@ -1,0 +1,56 @@
+#include "runtime/exec/guards/declared_objects.h"
+
+#include <utility>
+
+#include "runtime/plan/object_parts.h"
+
+namespace pravo::runtime {
+
+using preflight::ObjectKeys;
+using preflight::Sameness;
+
+void DeclaredObjects::add_kept() {
+  if (std::exchange(has_kept_, true)) return;
+  for (const InstanceChange& change : plan_.changes)
+    if (change.address.resource.mode == ResourceMode::Managed && !change.is_import() &&
+        (change.action == Action::NoOp || change.action == Action::Update)) {
+      objects_.emplace(&change, change.before);
+      by_id_.emplace(id_of(change.before), &change);
+    }
+}
+
+const InstanceChange* DeclaredObjects::find(
+    const InstanceChange& change, const Value& object,
+    llvm::function_ref<bool(const InstanceChange&, const ObjectKeys&, const ObjectKeys&)> matches) {
+  // Some types give all their objects one id.
+  constexpr size_t kMostCompared = 200;
+  add_kept();
+  const std::string id(id_of(object));
+  auto at = id.empty() ? by_id_.end() : by_id_.find(id);
+  if (at == by_id_.end()) return nullptr;
+  const ObjectKeys keys = identifier_.of(change, object, {});
+  for (size_t tried = 0; keys.is_remote && at != by_id_.end() && at->first == id && tried < kMostCompared;
+       ++at, ++tried)
+    if (const InstanceChange& other = *at->second; matches(other, keys, identifier_.of(other, objects_.at(&other), {})))
+      return &other;
+  return nullptr;
+}
+
+const InstanceChange* DeclaredObjects::holder_of(const InstanceChange& destroy) {
+  return find(destroy, destroy.before, [&](const InstanceChange& other, const ObjectKeys& own, const ObjectKeys& kept) {
+    return other.address == destroy.address ? sameness(own, kept) == Sameness::Certain : is_second_address(own, kept);
+  });
+}
+
+const InstanceChange* DeclaredObjects::add(const InstanceChange& change, const Value& object) {
+  const InstanceChange* twin =
+      find(change, object, [&](const InstanceChange& other, const ObjectKeys& own, const ObjectKeys& kept) {
+        return &other != &change && change.action != Action::Update && own.type == kept.type &&
+               sameness(own, kept) == Sameness::Certain;
+      });
+  objects_[&change] = object;
+  if (change.action != Action::Update || id_of(object) != id_of(change.before)) by_id_.emplace(id_of(object), &change);
+  return twin;
+}
+
+}  // namespace pravo::runtime
