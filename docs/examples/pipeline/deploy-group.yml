@@ -8,7 +8,7 @@ on:
         type: string
         required: true
       unattended:
-        description: Apply without an approval, unless an object is destroyed or replaced
+        description: Apply without an approval, unless an object other than a trigger is destroyed or replaced
         type: boolean
         default: false
 env:
@@ -51,12 +51,12 @@ jobs:
             fi
           done
           [ "$approved" = true ] ||
-            pravoc plan -strict -lock=false -since=refs/tags/applied "${roots[@]/#/-only=}" -out="$file" -markdown ./... >> "$GITHUB_STEP_SUMMARY"
+            pravoc plan -strict -protect-data -lock=false -since=refs/tags/applied "${roots[@]/#/-only=}" -out="$file" -markdown ./... >> "$GITHUB_STEP_SUMMARY"
           pravoc show "$file"
           printf '%s\n' "approved=$approved" "digest=$(digest_of "$file")" >> "$GITHUB_OUTPUT"
           pravoc show -json "$file" | jq -r '
             "changes=\(any(.roots[]; .status == "changes"))",
-            "destroys=\(any(.roots[].changes[]; .action == "destroy" or .action == "replace"))"' >> "$GITHUB_OUTPUT"
+            "destroys=\(any(.roots[].changes[]; (.action == "destroy" or .action == "replace") and (.harmless | not)))"' >> "$GITHUB_OUTPUT"
       - uses: actions/upload-artifact@v4
         with:
           name: changes-${{ github.sha }}-${{ steps.plan.outputs.digest }}

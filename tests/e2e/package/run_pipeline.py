@@ -169,7 +169,8 @@ class Pipeline(Case):
 
     def test_two_unchanged_pull_requests_destroy_nothing_unseen(self):
         self.start_small(root("app", "", "${length(terraform_data.mount)}") | {
-            "live/app/mount.tf": block('resource "terraform_data" "mount"', "count = local.a || local.b ? 1 : 0")} | {
+            "live/app/mount.tf": block('resource "terraform_data" "mount"', "count = local.a || local.b ? 1 : 0",
+                                       block('provisioner "local-exec"', "when = destroy", 'command = "true"'))} | {
             f"live/app/{name}.tf": f"locals {{ {name} = true }}\n" for name in "ab"})
         self.act("push")
         self.shell("git push -q origin main")
@@ -220,6 +221,20 @@ class Pipeline(Case):
 
         self.shell("git switch -qc unmerged")
         self.assertRegex(self.act("workflow_dispatch", code=1, roots="./..."), "❗.*Only main is deployed")
+
+    def test_dev_replaces_a_trigger_unasked_but_keeps_its_data(self):
+        def release(number, *lines):
+            return {"live/app/step.tf": block('resource "terraform_data" "a"', f"triggers_replace = {number}") +
+                    "".join(lines)}
+
+        logs = block('resource "aws_cloudwatch_log_group" "a"', "name = var.env")
+        self.start_small(root("app", "", "a") | release(1, logs))
+        self.act("push")
+        self.commit(root("app", "", "b") | release(2, logs))
+        self.act("push")
+        self.assertEqual(self.deployed(), ["dev b", "prod b"])
+        self.commit(release(2))
+        self.assertIn("[data-destroyed]", self.act("push", code=1))
 
     def test_one_group_does_not_destroy_what_another_imports(self):
         self.start_small(root("db", "", "a"))

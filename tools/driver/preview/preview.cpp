@@ -17,6 +17,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/preview/base_protection.h"
+#include "tools/driver/preview/harmless_destroys.h"
 #include "tools/driver/preview/root_queue.h"
 #include "tools/driver/repository/state_reads.h"
 #include "tools/driver/run/plan_review.h"
@@ -133,6 +134,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       out_.approved = approve_changes(plan, run->schemas(), Outliner(id_));
     }
     out_.review = review_plan(plan, run->schemas());
+    mark_harmless_destroys(*run, plan, out_.review);
     if (reads) out_.basis.reads = reads->approve(out_.review);
     for (const std::string& name : plan.deferrals.outputs) {
       ReviewChange& row = out_.review.changes.emplace_back();
