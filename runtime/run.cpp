@@ -24,7 +24,6 @@
 #include "runtime/exec/guards/data_objects.h"
 #include "runtime/exec/guards/guards.h"
 #include "runtime/exec/guards/protection.h"
-#include "runtime/exec/guards/recreated_objects.h"
 #include "runtime/exec/guards/renames.h"
 #include "runtime/exec/guards/strict_preflight.h"
 #include "runtime/exec/plan/plan_walk.h"
@@ -304,7 +303,6 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   Plan& plan = *result.plan;
   Diagnostics found;
   result.interrupted = !walk_in_stages(context, providers, options, needed, std::move(prior), plan, found);
-  if (context.test == nullptr) forget_deposed_twins(plan, context, options, providers);
   record_destroys(plan, options);
   const std::vector<Rename> renames = find_renames({plan, context, options, providers, {}, found});
   record_renames(renames, plan.review);

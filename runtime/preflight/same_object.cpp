@@ -99,8 +99,7 @@ bool is_second_address(const ObjectKeys& a, const ObjectKeys& b) {
   for (size_t i = 0; a.claim.empty() && i < a.value.length(); ++i) {
     const Value& own = a.value.element(i);
     const Value* other = b.value.find(a.value.key(i).view());
-    if (own.kind() != ValueKind::Set || other == nullptr || other->kind() != ValueKind::Set || own.length() == 0 ||
-        other->length() == 0)
+    if (own.kind() != ValueKind::Set || other == nullptr || other->kind() != ValueKind::Set || other->length() == 0)
       continue;
     const auto same = [](const Value& x, const Value& y) { return runtime::equivalent(x, y); };
     if (std::ranges::find_first_of(own.elements(), other->elements(), same) == own.elements().end()) return false;

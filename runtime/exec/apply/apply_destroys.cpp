@@ -10,6 +10,7 @@
 #include "runtime/plan/destroy_sequence.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_parts.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -70,7 +71,6 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
     scheduler_.wait_for_an_end(id);
     return Halt::Waiting;
   }
-  if (!destroy.provisioned && !may_delete(change)) return Halt::Failed;
   provider::Provider* provider = PRAVO_AWAIT(provider_for(id, destroy.node->provider));
   const std::string& provider_address = configs_[destroy.node->provider.config].address;
   const ProviderSchema* known = providers_.registry().schema(provider_address);
@@ -97,6 +97,13 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
   }
   if (!destroy.since) {
     if (!is_in_order(change.address, kNoNode, destroy.node->stage)) return Halt::Failed;
+    if (!destroy.deposed.empty() && is_own_replacement(change)) {
+      state_.remove(change.address, destroy.deposed);
+      state_.after_operation(change.address, destroy.deposed, Action::Delete);
+      finish_destroy(destroy, true);
+      return {};
+    }
+    if (has_second_address(change)) return Halt::Failed;
     destroy.since = std::chrono::steady_clock::now();
     reporter_.started(change.address, destroy.deposed, Observer::Operation::Delete, id_of(change.before));
     const auto go_on = [this, &destroy](bool good) {
@@ -136,22 +143,28 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
 }
 
 // The plan could not compare the ids that were unknown.
-bool ApplyWalk::may_delete(const InstanceChange& change) {
+bool ApplyWalk::has_second_address(const InstanceChange& change) {
   const std::string address = change.address.to_string();
   if (context_.test != nullptr || plan_.review.allowed_destroys.contains(address) ||
       (change.action == Action::DeleteThenCreate && fits_plan(change.before, change.after)))
-    return true;
-  const InstanceChange* holder = declared_.holder_of(change);
-  if (holder == nullptr) return true;
-  const bool is_own = holder->address == change.address;
-  diags_
-      .emit({}, diag::DeleteRefused, address,
-            is_own ? "its replacement is the same object"
-                   : fmt::format("`{}` is the same object", holder->address.to_string()))
-      .address(address)
-      .help(is_own ? "apply again, which forgets the old record"
-                   : "plan again: the plan says how to keep the object, or how to confirm its destroy");
-  return false;
+    return false;
+  const InstanceChange* holder = declared_.second_address_of(change);
+  if (holder != nullptr)
+    diags_.emit({}, diag::DeleteRefused, address, holder->address.to_string(), shell_word(address)).address(address);
+  return holder != nullptr;
+}
+
+bool ApplyWalk::is_own_replacement(const InstanceChange& change) {
+  using preflight::Sameness;
+  const std::string address = change.address.to_string();
+  const Sameness same = context_.test != nullptr ? Sameness::Different : declared_.compare_with_replacement(change);
+  if (same == Sameness::Certain)
+    diags_.emit({}, diag::ReplacedInPlace, address, "is the same object, so it was not deleted").address(address);
+  if (same == Sameness::Possible)
+    diags_.emit({}, diag::ReplacedInPlace, address, "has the same id, so deleting the old object may delete both")
+        .address(address)
+        .help("plan again: if the object is gone, that plan creates it");
+  return same == Sameness::Certain;
 }
 
 bool ApplyWalk::has_next_action(const Destroy& destroy, TriggerEvent event) {

@@ -83,8 +83,9 @@ class ApplyWalk : public Walk {
                       std::chrono::steady_clock::time_point since);
   Step<> run_destroy(Destroy& destroy);
   Step<> start_destroy(Destroy& destroy);
-  // False, after an error, if the delete would take away an object that is still declared.
-  bool may_delete(const InstanceChange& change);
+  // These two keep a delete from taking away an object that is still declared.
+  bool has_second_address(const InstanceChange& change);
+  bool is_own_replacement(const InstanceChange& change);
   void destroyed(Destroy& destroy, const ApplyOutput& output);
   void idle() override;
   InstanceObject new_object(ModuleInstance& module, uint32_t resource, const InstanceAddress& where, Value value,

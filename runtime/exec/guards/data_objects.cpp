@@ -141,4 +141,21 @@ void refuse_data_destroys(const FinishedPlan& with, Diagnostics& diags) {
   }
 }
 
+// The list may be for many roots, so a type counts only if this root uses its provider.
+void report_unknown_data_types(const FinishedPlan& with, Diagnostics& diags) {
+  for (const std::string& type : with.options.data_types) {
+    const std::string prefix = type.substr(0, type.find('_')) + '_';
+    const auto relative = std::ranges::find_if(with.plan.changes, [&](const InstanceChange& change) {
+      return change.address.resource.type.starts_with(prefix);
+    });
+    const auto config =
+        relative == with.plan.changes.end() ? std::nullopt : ProviderConfigAddress::parse(relative->provider);
+    const ProviderSchema* schema = config ? with.providers.schema(config->provider) : nullptr;
+    if (schema == nullptr || schema->resources.find(type) != nullptr) continue;
+    const std::string_view meant = closest_name(type, schema->resources.names());
+    diags.emit({}, diag::UnknownDataType, printable(type))
+        .help(meant.empty() ? "write each type in full" : fmt::format("did you mean `{}`?", meant));
+  }
+}
+
 }  // namespace pravo::runtime

@@ -11,5 +11,6 @@ bool holds_data(std::string_view type, const PlanOptions& options);
 void record_destroys(Plan& plan, const PlanOptions& options);
 // With `protect_data`.
 void refuse_data_destroys(const FinishedPlan& with, Diagnostics& diags);
+void report_unknown_data_types(const FinishedPlan& with, Diagnostics& diags);
 
 }  // namespace pravo::runtime

@@ -3,11 +3,26 @@
 #include <utility>
 
 #include "runtime/plan/object_parts.h"
+#include "runtime/plan/secret_flow.h"
 
 namespace pravo::runtime {
 
 using preflight::ObjectKeys;
 using preflight::Sameness;
+
+namespace {
+
+// A replacement changes something. A document is what an object holds, and does not say where it lies.
+ObjectKeys without_documents(ObjectKeys keys) {
+  std::vector<Value> parts(keys.value.elements().begin(), keys.value.elements().end());
+  for (Value& part : parts)
+    if (const std::string text = scalar_text(part); text.starts_with('{') || text.find('\n') != std::string::npos)
+      part = Value::null(part.type());
+  keys.value = Value::object(keys.value.keys(), std::move(parts));
+  return keys;
+}
+
+}  // namespace
 
 void DeclaredObjects::add_kept() {
   if (std::exchange(has_kept_, true)) return;
@@ -36,10 +51,19 @@ const InstanceChange* DeclaredObjects::find(
   return nullptr;
 }
 
-const InstanceChange* DeclaredObjects::holder_of(const InstanceChange& destroy) {
+const InstanceChange* DeclaredObjects::second_address_of(const InstanceChange& destroy) {
   return find(destroy, destroy.before, [&](const InstanceChange& other, const ObjectKeys& own, const ObjectKeys& kept) {
-    return other.address == destroy.address ? sameness(own, kept) == Sameness::Certain : is_second_address(own, kept);
+    return other.address != destroy.address && is_second_address(own, kept);
   });
+}
+
+Sameness DeclaredObjects::compare_with_replacement(const InstanceChange& destroy) {
+  Sameness out = Sameness::Different;
+  find(destroy, destroy.before, [&](const InstanceChange& other, const ObjectKeys& own, const ObjectKeys& kept) {
+    if (other.address == destroy.address) out = sameness(without_documents(own), kept);
+    return other.address == destroy.address;
+  });
+  return out;
 }
 
 const InstanceChange* DeclaredObjects::add(const InstanceChange& change, const Value& object) {

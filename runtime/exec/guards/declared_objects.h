@@ -14,9 +14,10 @@ class DeclaredObjects {
   DeclaredObjects(const Plan& plan, const RunContext& context, provider::Registry& providers)
       : plan_(plan), identifier_(context.preflight, providers) {}
 
-  // The change that declares the object which `destroy` deletes; null if there is none. It is `destroy` itself if the
-  // replacement has turned out to be that object.
-  const InstanceChange* holder_of(const InstanceChange& destroy);
+  // The change at another address that declares the object which `destroy` deletes; null if there is none.
+  const InstanceChange* second_address_of(const InstanceChange& destroy);
+  // Whether a deposed object is the one that has taken its place. Possible: only their ids say so.
+  preflight::Sameness compare_with_replacement(const InstanceChange& destroy);
   // After a create or an update. Returns another change whose object this is; null if there is none.
   const InstanceChange* add(const InstanceChange& change, const Value& object);
 

@@ -24,9 +24,16 @@ struct Guard {
 };
 
 constexpr Guard kGuards[] = {
-    {report_wanted_objects, true},  {refuse_data_destroys},       {report_unused_allowances},
-    {report_renamed_imports, true}, {report_recompressed_values}, {report_forgotten},
-    {report_action_cycles},         {refuse_idle_round},          {refuse_uses_of_ignored_refreshes},
+    {report_wanted_objects, true},
+    {refuse_data_destroys},
+    {report_unknown_data_types},
+    {report_unused_allowances},
+    {report_renamed_imports, true},
+    {report_recompressed_values},
+    {report_forgotten},
+    {report_action_cycles},
+    {refuse_idle_round},
+    {refuse_uses_of_ignored_refreshes},
     {report_split_secrets},
 };
 
@@ -41,7 +48,7 @@ Diagnostics run_guards(const FinishedPlan& with) {
     for (const Diagnostic& d : found.all()) {
       auto added = out.add(d);
       // Its help offers `-allow-destroy`, which reads as if the apply needed that.
-      if (guard.is_strict && d.severity == Severity::Warning)
+      if (guard.is_strict && d.severity == Severity::Warning && d.notes.empty())
         added.note({}, "this warning does not stop an apply; `-strict` does");
     }
   }

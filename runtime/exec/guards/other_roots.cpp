@@ -86,7 +86,7 @@ bool report_wanted_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& wa
       .help(fmt::format(
           "{}{}; to destroy it with its contents, list its address in `allow_destroy` of the `plan` block in "
           "this root's `pravoc.hcl`",
-          lost.advice, use == Create ? ", and import it in the other root" : ""));
+          lost.advice, use == Create && lost.keys.is_remote ? ", and import it in the other root" : ""));
   if (destroy.root->is_strict || (use == Import && same == Sameness::Certain)) found.set_severity(Severity::Error);
   out.append(std::move(found));
   return true;
@@ -163,9 +163,13 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
     keys.provider = server == plan.servers.end() ? label : std::to_string(server->second);
     keys.schema = nullptr;
     if (!may_move) keys.value = string_attributes(keys.value);
+    // Most generated values cannot be imported.
+    const std::string advice =
+        use != Destroy   ? ""
+        : keys.is_remote ? shown(how_to_forget(with, change))
+                         : "to keep the value, leave it in this root, and give it to the other one as an output";
     out.objects.push_back(
-        {use, shown(change.address.to_string()), std::move(keys), comes_back,
-         use == Destroy ? shown(how_to_forget(with, change)) : "", block,
+        {use, shown(change.address.to_string()), std::move(keys), comes_back, advice, block,
          (record != nullptr && record->prevent_destroy) || (node != kNoNode && with.graph.info(node).prevent_destroy)});
   };
   for (const InstanceChange& change : plan.changes) {

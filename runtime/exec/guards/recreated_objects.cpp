@@ -151,19 +151,9 @@ void object_for_second_addresses(const FinishedPlan& with, std::span<Verdict> ve
   for (Verdict& verdict : verdicts) {
     const InstanceChange& destroy = *verdict.destroy;
     const bool comes_back = is_replace(destroy.action) && fits_plan(destroy.before, destroy.after);
-    if (const InstanceChange* kept = comes_back ? nullptr : declared.holder_of(destroy))
+    if (const InstanceChange* kept = comes_back ? nullptr : declared.second_address_of(destroy))
       verdict.objections.push_back(
           {Objection::Kind::SecondAddress, true, with.range_of(*kept), kept->address.to_string()});
-  }
-}
-
-void forget_deposed_twins(Plan& plan, const RunContext& context, const PlanOptions& options,
-                          provider::Registry& providers) {
-  DeclaredObjects declared(plan, context, providers);
-  for (InstanceChange& change : plan.changes) {
-    if (change.deposed.empty() || change.action != Action::Delete || options.allows_destroy(change.address)) continue;
-    if (const InstanceChange* kept = declared.holder_of(change); kept != nullptr && kept->address == change.address)
-      change.action = Action::Forget;
   }
 }
 

@@ -60,7 +60,7 @@ class VerdictText {
         return advise(diags_.emit(range, diag::MoveReplaced, destroy_.previous_address, address_),
                       std::string(kAvoidReplacement));
       case SecondAddress:
-        return report_use(fmt::format("`{}` manages too", other_));
+        return report_use(fmt::format("`{}` manages too", other_), "the apply will refuse to delete it");
       case Create:
         return report_create();
       case Read:
@@ -146,9 +146,10 @@ class VerdictText {
            objection_.is_proved ? kToDestroy : "if the new one is another object or a rotation");
   }
 
-  void report_use(const std::string& use) {
-    advise(diags_.emit(with_.range_of(destroy_), diag::DestroyStillUsed, address_, use),
-           destroy_.action == Action::Delete ? how_to_forget(with_, destroy_) : std::string(kAvoidReplacement));
+  void report_use(const std::string& use, const std::string& note = {}) {
+    auto report = diags_.emit(with_.range_of(destroy_), diag::DestroyStillUsed, address_, use);
+    if (!note.empty()) report.note({}, note);
+    advise(report, destroy_.action == Action::Delete ? how_to_forget(with_, destroy_) : std::string(kAvoidReplacement));
   }
 
   const FinishedPlan& with_;

@@ -46,8 +46,10 @@ class DriftReader : public RunListener {
     const DriftContext context{*state, rules, out_.managed, std::move(exclusions), directory, has_own_files};
     ListedMembers listed(context);
     options->listing = &listed;
+    const PreflightSettings& name_rules = *run->context().preflight;
     run->use_rules(rules.settings());
     runtime::PlanResult result = run->plan(*options, state->clone());
+    run->use_rules(name_rules);
     plan_ = std::move(result.plan);
     if (!plan_) return false;
     static_cast<ClassifiedDrift&>(out_) = classify_drift(*plan_, *run->context().order, run->schemas(), context);

@@ -42,7 +42,8 @@ class WithVault(Roots):
 
     def test_a_mount_contains_the_secret_of_another_root(self):
         self.start("store", "app")
-        secret = block('resource "vault_kv_secret" "a"', 'path = "${local.up}/settings"', 'data_json = "{}"', "%s")
+        secret = block('resource "vault_kv_secret" "a"', 'path = "${local.up}/settings"',
+                       "data_json = jsonencode({ a = 1 })", "%s")
         self.write({"store/main.tf": MOUNT + output("vault_mount.a.path"), "app/main.tf": reads("store") + secret % ""})
         self.apply("./...")
         self.pravoc("plan", "-strict", "./...")
@@ -50,6 +51,30 @@ class WithVault(Roots):
         for line, code in ("", "destroy-still-used"), ("lifecycle { prevent_destroy = true }", "protected-destroy"):
             self.write("app/main.tf", reads("store") + secret % line)
             self.says("plan -strict ./...", "`vault_kv_secret.a` of the root `app`", f"[{code}]", code=1)
+
+    def test_a_replacement_with_another_document_overwrites_its_object(self):
+        server = self.start(".")
+        for rule in "# one", "# two":
+            self.write(data("release", f'input = "{rule}"') + block(
+                'resource "vault_generic_endpoint" "a"', 'path = "sys/policies/acl/kept"', "disable_read = true",
+                f'data_json = jsonencode({{ policy = "{rule}" }})',
+                block("lifecycle", "create_before_destroy = true", "replace_triggered_by = [terraform_data.release]")))
+            said = self.says("apply -auto-approve")
+        self.assertIn("[replaced-in-place]", said)
+        self.assertEqual(server.call("GET", "sys/policies/acl/kept")["data"]["policy"], "# two")
+
+    def test_two_resources_manage_their_own_policies_of_a_group(self):
+        def policies(name, *names):
+            return block(f'resource "vault_identity_group_policies" "{name}"', "group_id = vault_identity_group.g.id",
+                         "exclusive = false", f"policies = {list(names)}".replace("'", '"'))
+
+        self.start(".")
+        kept = block('resource "vault_identity_group" "g"', 'name = "g"', "external_policies = true") + policies(
+            "a", "one")
+        self.write(kept + policies("b", "two") + policies("c"))
+        self.apply()
+        self.write(kept)
+        self.says("apply -strict -auto-approve", "2 destroyed")
 
     def test_two_roots_overwrite_one_policy(self):
         self.start("a", "b")

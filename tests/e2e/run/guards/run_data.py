@@ -57,6 +57,11 @@ class Data(Depot):
         self.change(OTHER + item("z", "x"), item("z", "x", "size = 2"), "protect_data = true")
         self.assertNotIn(TITLE, self.says("apply -auto-approve -strict", "1 destroyed"))
 
+    def test_a_misspelt_type(self):
+        self.write(item("a", "x"))
+        self.write("pravoc.hcl", block("plan", 'data_types = ["depot_itme", "other_thing"]'))
+        self.assertEqual(self.plan().findings, [("warning", "unknown-data-type", "")])
+
     def test_roots_inherit_the_settings(self):
         self.write({"pravoc.hcl": block("plan", HOLDS_DATA, "protect_data = true"), "app/main.tf": item("a", "x")})
         self.pravoc("init", cwd="app")

@@ -43,9 +43,7 @@ class SameObjects(Depot):
     def test_a_replacement_turns_out_to_be_the_old_object(self):
         text = item("a", "x", "lifecycle { create_before_destroy = true }", "blob")
         self.change(text, text)
-        self.says(f"apply -auto-approve -replace=depot_blob.a {OFF}", "its replacement is the same object",
-                  "[delete-refused]", code=1)
-        self.says("apply -auto-approve", "[objects-forgotten]")
+        self.says(f"apply -auto-approve -replace=depot_blob.a {OFF}", "is the same object", "[replaced-in-place]")
         self.assertTrue(self.has("x"))
         self.pravoc("plan", "-detailed-exitcode")
 
@@ -96,8 +94,9 @@ class SameObjects(Depot):
         self.write({"old/main.tf": password("a"), "new/main.tf": resource("terraform_data.a")})
         self.project.run("apply", "-auto-approve", "./...")
         self.write({"old/main.tf": resource("terraform_data.a"), "new/main.tf": password("a")})
-        self.assertIn("the root `new` seems to create it again",
-                      self.project.run("plan", "-strict", "./...", code=1).stderr)
+        said = self.project.run("plan", "-strict", "./...", code=1).stderr
+        self.assertIn("the root `new` seems to create it again", said)
+        self.assertNotIn("import", said)
 
 
 if __name__ == "__main__":
