@@ -43,6 +43,17 @@ bool has_differing_text(const Value& a, const Value& b) {
   return false;
 }
 
+// Of a set, a list or a map.
+bool has_further_member(const Value& own, const Value& other) {
+  for (size_t i = 0; own.is_compound() && !is_block_list(own) && i < own.length(); ++i) {
+    const auto is_same = [&](const Value& one) { return runtime::equivalent(own.element(i), one); };
+    if (own.is_keyed() ? !other.is_keyed() || other.find(own.key(i).view()) == nullptr
+                       : !other.is_compound() || std::ranges::none_of(other.elements(), is_same))
+      return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 std::string_view without_first_version(std::string_view type) {
@@ -93,17 +104,14 @@ bool is_trigger_type(std::string_view type) {
   return type == "terraform_data" || type == "null_resource" || type == "time_sleep";
 }
 
-// Two resources may each manage their own members of one group, under the id of that group.
+// Two resources may each manage their own members of one group, under the id of that group. A member that only `a` has
+// would stay for ever if its delete were left out.
 bool is_second_address(const ObjectKeys& a, const ObjectKeys& b) {
   if (!a.is_remote || a.location != b.location || sameness(a, b) != Sameness::Certain) return false;
-  for (size_t i = 0; a.claim.empty() && i < a.value.length(); ++i) {
-    const Value& own = a.value.element(i);
-    const Value* other = b.value.find(a.value.key(i).view());
-    if (own.kind() != ValueKind::Set || other == nullptr || other->kind() != ValueKind::Set || other->length() == 0)
-      continue;
-    const auto same = [](const Value& x, const Value& y) { return runtime::equivalent(x, y); };
-    if (std::ranges::find_first_of(own.elements(), other->elements(), same) == own.elements().end()) return false;
-  }
+  for (size_t i = 0; a.claim.empty() && i < a.value.length(); ++i)
+    if (const Value* other = b.value.find(a.value.key(i).view());
+        other != nullptr && has_further_member(a.value.element(i), *other))
+      return false;
   return true;
 }
 

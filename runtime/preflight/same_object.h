@@ -33,7 +33,7 @@ struct ObjectKeys {
 enum class Sameness : uint8_t { Different, Unknown, Possible, Certain };
 
 Sameness sameness(const ObjectKeys& a, const ObjectKeys& b);
-// Whether deleting `a` takes away what `b`, at another address, declares.
+// Whether `b` declares all that deleting `a` would take away.
 bool is_second_address(const ObjectKeys& a, const ObjectKeys& b);
 // Whether both have a name, and not the same one.
 bool have_other_names(const ObjectKeys& a, const ObjectKeys& b);

@@ -1,5 +1,6 @@
 #include "runtime/exec/guards/declared_objects.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "runtime/plan/object_parts.h"
@@ -60,8 +61,10 @@ const InstanceChange* DeclaredObjects::second_address_of(const InstanceChange& d
 Sameness DeclaredObjects::compare_with_replacement(const InstanceChange& destroy) {
   Sameness out = Sameness::Different;
   find(destroy, destroy.before, [&](const InstanceChange& other, const ObjectKeys& own, const ObjectKeys& kept) {
-    if (other.address == destroy.address) out = sameness(without_documents(own), kept);
-    return other.address == destroy.address;
+    if (other.address != destroy.address) return false;
+    const ObjectKeys old = without_documents(own);
+    out = is_second_address(old, kept) ? Sameness::Certain : std::min(sameness(old, kept), Sameness::Possible);
+    return true;
   });
   return out;
 }
@@ -70,7 +73,7 @@ const InstanceChange* DeclaredObjects::add(const InstanceChange& change, const V
   const InstanceChange* twin =
       find(change, object, [&](const InstanceChange& other, const ObjectKeys& own, const ObjectKeys& kept) {
         return &other != &change && change.action != Action::Update && own.type == kept.type &&
-               sameness(own, kept) == Sameness::Certain;
+               (is_second_address(own, kept) || is_second_address(kept, own));
       });
   objects_[&change] = object;
   if (change.action != Action::Update || id_of(object) != id_of(change.before)) by_id_.emplace(id_of(object), &change);

@@ -74,7 +74,10 @@ class WithVault(Roots):
         self.write(kept + policies("b", "two") + policies("c"))
         self.apply()
         self.write(kept)
-        self.says("apply -strict -auto-approve", "2 destroyed")
+        # An empty list proves nothing, since an import may leave it empty.
+        refusal = self.says("apply -strict -auto-approve", "-allow-destroy=vault_identity_group_policies.c", code=1)
+        self.assertNotIn("-allow-destroy=vault_identity_group_policies.b", refusal)
+        self.says("apply -strict -auto-approve -allow-destroy=vault_identity_group_policies.c", "2 destroyed")
 
     def test_two_roots_overwrite_one_policy(self):
         self.start("a", "b")
