@@ -76,6 +76,7 @@ constexpr std::string_view kDataTypes[] = {
     "vault_mount",
     "vault_namespace",
     "vault_pki_secret_backend_intermediate_cert_request",
+    "vault_pki_secret_backend_key",
     "vault_pki_secret_backend_root_cert",
     "vault_transit_secret_backend_key",
 };
