@@ -68,6 +68,19 @@ std::vector<remote::Setting> gcp_kms_settings();
 MadeProvider make_gcp_kms(KeyProvider::Identity identity, const remote::Settings& settings);
 std::vector<remote::Setting> aws_kms_settings();
 MadeProvider make_aws_kms(KeyProvider::Identity identity, const remote::Settings& settings);
+std::vector<remote::Setting> openbao_settings();
+MadeProvider make_openbao(KeyProvider::Identity identity, const remote::Settings& settings);
+std::vector<remote::Setting> azure_vault_settings();
+MadeProvider make_azure_vault(KeyProvider::Identity identity, const remote::Settings& settings);
+
+struct KeyProviderType {
+  std::string_view name;
+  std::vector<remote::Setting> (*settings)();
+  MadeProvider (*make)(KeyProvider::Identity, const remote::Settings&);
+  std::string_view recipient;  // of its secrets, as `check -prove` says it before the address; empty: none
+};
+// Of a type that the front end has accepted.
+const KeyProviderType& key_provider_type(std::string_view name);
 
 remote::Failure invalid_setting(std::string_view name, std::string_view what);
 // Empty if the text is not base64.

@@ -48,6 +48,8 @@ constexpr PartType kPartTypes[] = {
     {"key_provider", "external", {"an `external` key provider", kExternal}},
     {"key_provider", "aws_kms", {"an `aws_kms` key provider", {}, {}, true}},  // the AWS client knows its settings
     {"key_provider", "gcp_kms", {"a `gcp_kms` key provider", {}, {}, true}},
+    {"key_provider", "azure_vault", {"an `azure_vault` key provider", {}, {}, true}},
+    {"key_provider", "openbao", {"an `openbao` key provider", {}, {}, true}},
     {"method", "aes_gcm", {"an `aes_gcm` method", kAesGcm}},
     {"method", "unencrypted", {"an `unencrypted` method"}},
 };
@@ -63,7 +65,8 @@ void decode_encryption_part(FileContext& context, const RawBlock& block, Encrypt
     const bool is_method = kind == "method";
     context.diags.emit(block.labels[0].range, diag::UnsupportedEncryption,
                        is_method ? "encryption method" : "key provider", type,
-                       is_method ? "`aes_gcm` and `unencrypted`" : "`pbkdf2`, `aws_kms`, `gcp_kms` and `external`");
+                       is_method ? "`aes_gcm` and `unencrypted`"
+                                 : "`pbkdf2`, `aws_kms`, `gcp_kms`, `azure_vault`, `openbao` and `external`");
     return;
   }
   if (!check_identifier(context, block.labels[1], kind == "method" ? "a method" : "a key provider")) return;

@@ -70,41 +70,20 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
 }  // namespace azurerm
 
 const BackendKind& azurerm_backend() {
-  static const BackendKind kind{"azurerm",
-                                {{.name = "access_key", .secret = true},
-                                 {"ado_pipeline_service_connection_id"},
-                                 {.name = "client_certificate", .secret = true},
-                                 {.name = "client_certificate_password", .secret = true},
-                                 {"client_certificate_path"},
-                                 {"client_id"},
-                                 {"client_id_file_path"},
-                                 {.name = "client_secret", .secret = true},
-                                 {"client_secret_file_path"},
-                                 {"container_name"},
-                                 {"endpoint"},  // deprecated; it has no effect in Terraform or OpenTofu either
-                                 {"environment"},
-                                 {"key"},
-                                 {"lookup_blob_endpoint", Type::boolean()},
-                                 {"metadata_host"},
-                                 {"msi_endpoint"},
-                                 {.name = "oidc_request_token", .secret = true},
-                                 {"oidc_request_url"},
-                                 {.name = "oidc_token", .secret = true},
-                                 {"oidc_token_file_path"},
-                                 {"resource_group_name"},
-                                 {.name = "sas_token", .secret = true},
-                                 {"snapshot", Type::boolean()},
-                                 {"storage_account_name"},
-                                 {"subscription_id"},
-                                 {"tenant_id"},
-                                 {.name = "timeout_seconds", .type = Type::number(), .only_opentofu = true},
-                                 {"use_aks_workload_identity", Type::boolean()},
-                                 {"use_azuread_auth", Type::boolean()},
-                                 {"use_cli", Type::boolean()},
-                                 {"use_msi", Type::boolean()},
-                                 {"use_oidc", Type::boolean()}},
-                                &azurerm::configure,
-                                &azurerm::name_state};
+  static const BackendKind kind{
+      "azurerm",
+      azure::with_sign_in_settings({{.name = "access_key", .secret = true},
+                                    {"container_name"},
+                                    {"endpoint"},  // deprecated; it has no effect in Terraform or OpenTofu either
+                                    {"key"},
+                                    {"lookup_blob_endpoint", Type::boolean()},
+                                    {"resource_group_name"},
+                                    {.name = "sas_token", .secret = true},
+                                    {"snapshot", Type::boolean()},
+                                    {"storage_account_name"},
+                                    {.name = "timeout_seconds", .type = Type::number(), .only_opentofu = true},
+                                    {"use_azuread_auth", Type::boolean()}}),
+      &azurerm::configure, &azurerm::name_state};
   return kind;
 }
 

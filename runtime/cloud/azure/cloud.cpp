@@ -8,11 +8,17 @@
 
 namespace pravo::remote::azure {
 
-std::optional<Cloud> known_cloud(std::string_view name) {
+namespace {
+
+std::string metadata_host_of(const Settings& settings) {
+  return settings.text("metadata_host", {"ARM_METADATA_HOSTNAME", "ARM_METADATA_HOST"});
+}
+
+std::optional<Cloud> named_cloud(const Settings& settings) {
   const auto cloud = [](const char* storage, const char* login, const char* manager) {
     return Cloud{storage, login, manager, manager};
   };
-  const std::string lower = llvm::StringRef(name).lower();
+  const std::string lower = llvm::StringRef(settings.text("environment", {"ARM_ENVIRONMENT"})).lower();
   if (lower.empty() || lower == "public" || lower == "global")
     return cloud("core.windows.net", "https://login.microsoftonline.com", "https://management.azure.com");
   if (lower == "china")
@@ -22,8 +28,23 @@ std::optional<Cloud> known_cloud(std::string_view name) {
   return std::nullopt;
 }
 
-Outcome<Cloud> discover_cloud(Web& web, const std::string& metadata_host) {
-  const std::string origin = "https://" + metadata_host;
+}  // namespace
+
+Status check_cloud_settings(const Settings& settings) {
+  const std::string host = metadata_host_of(settings);
+  if (host.find_first_of("/@?# ") != std::string::npos)
+    return Failure{Failure::Kind::Permanent, "`metadata_host` must be a host name", "metadata_host"};
+  if (host.empty() && !named_cloud(settings))
+    return Failure{Failure::Kind::Permanent,
+                   "`environment` must be `public`, `china` or `usgovernment`, unless `metadata_host` is set",
+                   "environment"};
+  return std::nullopt;
+}
+
+Outcome<Cloud> configured_cloud(Web& web, const Settings& settings) {
+  const std::string host = metadata_host_of(settings);
+  if (host.empty()) return named_cloud(settings).value_or(Cloud());
+  const std::string origin = "https://" + host;
   const Outcome<std::string> body = oauth::ask(web, {"GET", origin + "/metadata/endpoints?api-version=2022-09-01"},
                                                "read the addresses of the cloud from `metadata_host`");
   if (body.failure) return *body.failure;

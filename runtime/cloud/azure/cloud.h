@@ -1,10 +1,9 @@
 // The addresses of an Azure cloud.
 #pragma once
 
-#include <optional>
 #include <string>
-#include <string_view>
 
+#include "runtime/support/settings.h"
 #include "runtime/support/web.h"
 
 namespace pravo::remote::azure {
@@ -17,9 +16,9 @@ struct Cloud {
   std::string manager_audience;  // of its tokens
 };
 
-// By the name in `environment`; empty is the public one.
-std::optional<Cloud> known_cloud(std::string_view name);
-// As a Resource Manager describes its cloud.
-Outcome<Cloud> discover_cloud(Web& web, const std::string& metadata_host);
+// Of `environment` and `metadata_host`.
+Status check_cloud_settings(const Settings& settings);
+// After that check. With a `metadata_host`, it asks that Resource Manager.
+Outcome<Cloud> configured_cloud(Web& web, const Settings& settings);
 
 }  // namespace pravo::remote::azure

@@ -19,23 +19,18 @@ Failure invalid_setting(const std::string& argument, std::string_view why) {
   return {Failure::Kind::Permanent, fmt::format("`{}` {}", argument, why), argument};
 }
 
-std::optional<Cloud> named_cloud(const Settings& settings) {
-  return known_cloud(settings.text("environment", {"ARM_ENVIRONMENT"}));
-}
-
 }  // namespace
 
 StorageAccount::StorageAccount(const Settings& settings, const WebOptions& options)
     : name_(settings.text("storage_account_name")),
       group_(settings.text("resource_group_name")),
-      metadata_host_(settings.text("metadata_host", {"ARM_METADATA_HOSTNAME", "ARM_METADATA_HOST"})),
+      settings_(settings),
       key_(trim(settings.text("access_key", {"ARM_ACCESS_KEY"}))),
       signature_(trim(settings.text("sas_token", {"ARM_SAS_TOKEN"}), "? \r\n")),
       looks_up_endpoint_(settings.flag("lookup_blob_endpoint", {"ARM_USE_DNS_ZONE_ENDPOINT"})),
       web_(options),
       identity_(settings, options),
-      credential_([this] { return fetch_credential(); }),
-      cloud_(named_cloud(settings).value_or(Cloud())) {
+      credential_([this] { return fetch_credential(); }) {
   if (!key_.empty())
     method_ = Method::Key;
   else if (!signature_.empty())
@@ -55,10 +50,7 @@ Outcome<std::shared_ptr<StorageAccount>> StorageAccount::configure(const Setting
       !std::ranges::all_of(name, [](char c) { return llvm::isDigit(c) || (c >= 'a' && c <= 'z'); }))
     return invalid_setting("storage_account_name",
                            name.empty() ? "is required" : "must be 3 to 24 lower-case letters and digits");
-  if (account->metadata_host_.find_first_of("/@?# ") != std::string::npos)
-    return invalid_setting("metadata_host", "must be a host name");
-  if (account->metadata_host_.empty() && !named_cloud(settings))
-    return invalid_setting("environment", "must be `public`, `china` or `usgovernment`, unless `metadata_host` is set");
+  if (Status failure = check_cloud_settings(settings)) return *failure;
   if (!decode_base64(account->key_)) return invalid_setting("access_key", "is not base64");
   if (account->group_.empty() && account->looks_up_endpoint_)
     return invalid_setting("resource_group_name", "is required with `lookup_blob_endpoint`");
@@ -84,11 +76,9 @@ Outcome<std::string> StorageAccount::ask_manager(const std::string& method, std:
 Status StorageAccount::locate() {
   const std::lock_guard lock(mutex_);
   if (!endpoint_.empty()) return std::nullopt;
-  if (!metadata_host_.empty()) {
-    Outcome<Cloud> found = discover_cloud(web_, metadata_host_);
-    if (found.failure) return found.failure;
-    cloud_ = std::move(found.value);
-  }
+  Outcome<Cloud> found = configured_cloud(web_, settings_);
+  if (found.failure) return found.failure;
+  cloud_ = std::move(found.value);
   std::string endpoint = fmt::format("https://{}.blob.{}", name_, cloud_.storage_suffix);
   if (looks_up_endpoint_) {
     const Outcome<std::string> body = ask_manager("GET", "", "look up the address");

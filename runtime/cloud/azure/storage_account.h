@@ -44,7 +44,7 @@ class StorageAccount {
 
   const std::string name_;
   const std::string group_;
-  const std::string metadata_host_;
+  const Settings settings_;
   const std::string key_;
   const std::string signature_;
   const bool looks_up_endpoint_;

@@ -31,7 +31,7 @@ class UnsupportedSettings(ProjectCase):
 
     def test_key_providers(self):
         for kind, name in (("aws_kms", "encryption_context"), ("gcp_kms", "additional_authenticated_data"),
-                           ("openbao", "openbao"), ("azure_vault", "azure_vault")):
+                           ("openbao", "associated_data")):
             self.write(block("terraform", block("encryption", f'key_provider "{kind}" "k" {{ {name} = "a" }}',
                                                 f'method "aes_gcm" "m" {{ keys = key_provider.{kind}.k }}',
                                                 "state { method = method.aes_gcm.m }")))

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "frontend/terraform/load/encryption_sources.h"
+#include "runtime/encryption/key_provider.h"
 
 namespace pravo::driver {
 
@@ -18,10 +19,9 @@ std::vector<passes::OutsideRecipient> key_recipients(Compilation& compilation) {
     load::EncryptionBlock alone;
     alone.parts.emplace(address, part);
     const std::string name = fmt::format("`{}`", address);
-    const std::string trusted = part.type == "external"  ? "the program run by " + name
-                                : part.type == "aws_kms" ? "the AWS endpoints of " + name
-                                : part.type == "gcp_kms" ? "the Google endpoints of " + name
-                                                         : "";
+    const std::string_view recipient =
+        address.starts_with("key_provider.") ? encryption::key_provider_type(part.type).recipient : "";
+    const std::string trusted = recipient.empty() ? "" : fmt::format("{} {}", recipient, name);
     out.push_back({{passes::PlaceKind::KeyProvider, name, trusted, part.header}, sources.check_references(alone)});
   }
   return out;

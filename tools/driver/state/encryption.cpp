@@ -131,15 +131,12 @@ class CipherBuilder {
 
   Provider make_provider(const std::string& address) {
     const load::EncryptionPart& part = settings_.parts.at(address);
-    const bool is_pbkdf2 = part.type == "pbkdf2";
-    std::vector<remote::Setting> known = is_pbkdf2                 ? encryption::pbkdf2_settings()
-                                         : part.type == "external" ? encryption::external_settings()
-                                         : part.type == "gcp_kms"  ? encryption::gcp_kms_settings()
-                                                                   : encryption::aws_kms_settings();
+    const encryption::KeyProviderType& type = encryption::key_provider_type(part.type);
+    std::vector<remote::Setting> known = type.settings();
     known.push_back({kAlias});
     load::Body body = part.body;
     Provider chain;
-    if (const load::Expr chained = argument(part, "chain"); chained && is_pbkdf2) {
+    if (const load::Expr chained = argument(part, "chain"); chained && part.type == "pbkdf2") {
       chain = provider_of(chained);
       if (chain == nullptr) return nullptr;
       std::erase_if(body.attributes, [&](const auto& other) { return c_.names.text(other.name.id) == "chain"; });
@@ -154,10 +151,9 @@ class CipherBuilder {
     if (identity.entry.empty()) identity.entry = address;
     if (const auto [first, added] = entries_.try_emplace(identity.entry, address); !added)
       return refuse(part, encryption::invalid_setting(kAlias, fmt::format("is already used by `{}`", first->second)));
-    encryption::MadeProvider made = is_pbkdf2 ? encryption::make_pbkdf2(std::move(identity), settings, std::move(chain))
-                                    : part.type == "external" ? encryption::make_external(std::move(identity), settings)
-                                    : part.type == "gcp_kms"  ? encryption::make_gcp_kms(std::move(identity), settings)
-                                                              : encryption::make_aws_kms(std::move(identity), settings);
+    encryption::MadeProvider made = chain != nullptr
+                                        ? encryption::make_pbkdf2(std::move(identity), settings, std::move(chain))
+                                        : type.make(std::move(identity), settings);
     if (made.failure) return refuse(part, *made.failure);
     made.value->redact(scope_.marked_texts());
     return std::move(made.value);

@@ -22,7 +22,7 @@ class Check(Encrypted):
     def test_errors(self):
         for settings, diagnostic, line in (
             (SETTINGS.replace("passphrase", "pasphrase"), "unknown-argument", 4),
-            ('key_provider "openbao" "k" {}\n', "unsupported-encryption", 3),
+            ('key_provider "static" "k" {}\n', "unsupported-encryption", 3),
             ('method "external" "m" {}\n', "unsupported-encryption", 3),
             (STATE, "invalid-encryption", 3),
             (pbkdf2("var.none") + USED, "invalid-encryption", 4),
