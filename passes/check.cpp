@@ -82,8 +82,12 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     Diagnostics stored;
     report_stored_secrets(program, secrets, options.schemas, stored);
     // What an argument refuses is not stored.
-    for (const Diagnostic& d : stored.all())
-      if (d.kind != diag::SecretInState.kind || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);
+    for (Diagnostic d : stored.all()) {
+      if (d.kind == diag::SecretInState.kind && refused.contains({d.range.file.index, d.range.begin})) continue;
+      if (options.encrypts_state && d.kind == diag::SecretStaysInState.kind) continue;
+      if (options.encrypts_state) d.severity = Severity::Note;
+      diags.add(std::move(d));
+    }
     if (!secrets.findings.empty()) facts->stored_secrets = std::make_shared<const StoredSecrets>(std::move(secrets));
     report_indexed_outputs(program, facts->marks, options.schemas, sources, diags);
   }

@@ -31,6 +31,7 @@ struct CheckOptions {
   // Without a scope none is reported; with `None`, those of providers are.
   std::optional<DeprecationScope> deprecations{};
   bool stored_secrets = false;            // report secret-in-state
+  bool encrypts_state = false;            // that is then a note, and secret-stays-in-state is left out
   SchemaSource* exact_schemas = nullptr;  // for that: `schemas` without those that are only assumed
   EvalHost* decoded_files = nullptr;      // reads the files of `csvdecode` and `yamldecode`; null: they are not checked
   std::optional<Proof>* proof = nullptr;  // if not null, receives what becomes of each secret

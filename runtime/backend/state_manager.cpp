@@ -153,6 +153,7 @@ std::optional<State> StateManager::read_stored(Diagnostics& diags) {
   std::optional<StateStore::Document> document = backend_.store->read(diags);
   if (!document) return std::nullopt;
   outdated_ = false;
+  found_encrypted_ = *document && looks_encrypted(**document);
   if (*document && backend_.cipher != nullptr) {
     Result<Cipher::Opened> opened = backend_.cipher->open(**document);
     if (!opened.ok()) {
@@ -161,7 +162,7 @@ std::optional<State> StateManager::read_stored(Diagnostics& diags) {
     }
     outdated_ = opened->outdated;
     *document = std::make_shared<const std::string>(std::move(opened->text));
-  } else if (*document && looks_encrypted(**document)) {
+  } else if (found_encrypted_) {
     diags.emit({}, diag::DecryptionFailed, read_path(), "it is encrypted, and no encryption is configured");
     return std::nullopt;
   }

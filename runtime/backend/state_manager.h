@@ -100,6 +100,8 @@ class StateManager {
 
   // Whether the last read found a file with something in it.
   bool found() const { return original_ != nullptr; }
+  // Whether that was stored encrypted. With a fallback, the settings do not tell.
+  bool found_encrypted() const { return found_encrypted_; }
   // Whether a state has the same contents as what was read, whatever its lineage and serial.
   bool same_contents(const State& state, StateSchemas& schemas) const;
   const std::string& read_path() const { return backend_.store->read_name(); }
@@ -137,9 +139,10 @@ class StateManager {
   std::unique_ptr<JournalStore> local_journals_;
   JournalStore* journals_ = nullptr;  // null: this state has none
   bool outdated_ = false;             // it is stored with another encryption than it should have
-  StateStore::Document original_;     // when it was read
-  std::string lineage_;               // of the state that was read, or is to be written
-  uint64_t serial_ = 0;               // of the state that was read
+  bool found_encrypted_ = false;
+  StateStore::Document original_;  // when it was read
+  std::string lineage_;            // of the state that was read, or is to be written
+  uint64_t serial_ = 0;            // of the state that was read
   bool backup_written_ = false;
   std::vector<Transaction> log_;            // as it is stored
   std::vector<UnconfirmedObject> carried_;  // in State::unconfirmed

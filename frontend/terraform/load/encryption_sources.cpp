@@ -95,6 +95,14 @@ const Variable* EncryptionSources::variable(std::string_view name) const {
   return found == root_->variables.end() ? nullptr : &*found;
 }
 
+std::set<std::string> EncryptionSources::methods_in(Expr expr) {
+  std::set<std::string> types;
+  each_reference(sources_, expr, [&](const Reference& reference) {
+    if (reference.root == "method" && !reference.steps.empty()) types.insert(reference.steps[0].text);
+  });
+  return types;
+}
+
 std::set<std::string> EncryptionSources::check_references(const EncryptionBlock& settings) {
   std::set<std::string> used;
   auto check = [&](const Reference& reference) {

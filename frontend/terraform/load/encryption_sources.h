@@ -32,6 +32,8 @@ class EncryptionSources {
   // Reports the references of `settings` to what is not declared, and ephemeral variables in arguments that are stored.
   // Returns the references to variables and local values, as `var.NAME` and `local.NAME`.
   std::set<std::string> check_references(const EncryptionBlock& settings);
+  // The types of the methods that an expression refers to.
+  std::set<std::string> methods_in(Expr expr);
 
  private:
   void check_stored_argument(const Attribute& argument);

@@ -11,7 +11,7 @@
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/compile/empty_configuration.h"
-#include "tools/driver/compile/key_recipients.h"
+#include "tools/driver/compile/encryption_facts.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/compile/specification_help.h"
 #include "tools/driver/compile/static_evaluation.h"
@@ -92,6 +92,7 @@ void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   if (options.read_files) checks.files = &files;
   checks.deprecations = options.deprecations;
   checks.stored_secrets = !runs_next;
+  checks.encrypts_state = checks.stored_secrets && encrypts_state(c);
   checks.exact_schemas = options.schemas;
   if (options.read_files || options.planning) checks.decoded_files = &files;
   if (options.prove) {

@@ -13,7 +13,7 @@
 #include "runtime/show/publication.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/compile.h"
-#include "tools/driver/compile/key_recipients.h"
+#include "tools/driver/compile/encryption_facts.h"
 #include "tools/driver/compile/template_compiler.h"
 #include "tools/driver/review/review.h"
 #include "tools/driver/review/review_graph.h"

@@ -162,7 +162,7 @@ std::optional<ReadState> read_state(const StateHost& host, const std::string& st
   std::optional<runtime::State> state = file.read(diags);
   host.report(diags);
   if (!state) return std::nullopt;
-  return ReadState{std::move(*state), file.found(), file.read_path()};
+  return ReadState{std::move(*state), file.found(), file.read_path(), file.found_encrypted()};
 }
 
 std::optional<runtime::State> parse_any_state(std::string_view text, std::string_view name, Diagnostics& diags) {

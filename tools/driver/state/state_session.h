@@ -57,6 +57,7 @@ struct ReadState {
   runtime::State state;
   bool found = false;  // there is a file with something in it
   std::string path;
+  bool is_encrypted = false;
 };
 std::optional<ReadState> read_state(const StateHost& host, const std::string& state_path);
 // The state in a file that a user names, of either language.

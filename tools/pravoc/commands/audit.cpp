@@ -11,6 +11,7 @@
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/audit.h"
+#include "runtime/support/cipher.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/check/check_root.h"
@@ -114,7 +115,7 @@ std::string why(const RecordedSecret& secret, const std::vector<std::string>* or
   return fmt::format("derived from {}", names);
 }
 
-std::string advice(const RecordedSecret& secret, bool specification) {
+std::string advice(const RecordedSecret& secret, bool specification, bool is_encrypted) {
   if (!secret.write_only.empty())
     return fmt::format("`{}` accepts the same value without storing it", secret.write_only);
   if (!secret.ephemeral.empty() && specification)
@@ -122,11 +123,12 @@ std::string advice(const RecordedSecret& secret, bool specification) {
   if (!secret.ephemeral.empty())
     return fmt::format("an `ephemeral \"{}\"` block stores nothing, but a generated value changes in every run",
                        secret.ephemeral);
-  return "";
+  const bool may_follow_another = secret.reason == RecordedSecret::Reason::Copy || secret.resource.empty();
+  return is_encrypted || may_follow_another ? "" : "nothing is known that keeps it out; encrypt the state";
 }
 
 void show_text(const std::vector<RecordedSecret>& secrets, const Origins& origins, std::string_view name,
-               bool specification, Session& session) {
+               bool specification, bool is_encrypted, Session& session) {
   const Terminal& out = session.out();
   std::string text;
   std::string_view address;
@@ -136,18 +138,18 @@ void show_text(const std::vector<RecordedSecret>& secrets, const Origins& origin
     std::string line = fmt::format("{}: {}", secret.place.empty() ? "the value" : printable(secret.place),
                                    printable(why(secret, origins_of(origins, secret))));
     text += fmt::format("  {}\n", wrap_text(line, 4, out.width()));
-    if (std::string more = advice(secret, specification); !more.empty())
+    if (std::string more = advice(secret, specification, is_encrypted); !more.empty())
       text += fmt::format("    {}\n", wrap_text(more, 4, out.width()));
   }
   if (secrets.empty())
     text = fmt::format("No secrets were found in {}.\n", printable(name));
   else
-    text += fmt::format("\n{} {} stored in plaintext in {}.\n", secrets.size(),
-                        secrets.size() == 1 ? "secret is" : "secrets are", printable(name));
+    text += fmt::format("\n{} {} stored {} in {}.\n", secrets.size(), secrets.size() == 1 ? "secret is" : "secrets are",
+                        is_encrypted ? "encrypted" : "in plaintext", printable(name));
   session.out().write(text);
 }
 
-Json secrets_json(const std::vector<RecordedSecret>& secrets, const Origins& origins) {
+Json secrets_json(const std::vector<RecordedSecret>& secrets, const Origins& origins, bool is_encrypted) {
   Json list = Json::array();
   for (const RecordedSecret& secret : secrets) {
     Json item{{"address", secret.address}, {"path", secret.place}, {"reason", runtime::reason_text(secret.reason)}};
@@ -155,6 +157,7 @@ Json secrets_json(const std::vector<RecordedSecret>& secrets, const Origins& ori
     if (const auto* names = origins_of(origins, secret)) item["from"] = *names;
     if (!secret.write_only.empty()) item["write_only"] = secret.write_only;
     if (!secret.ephemeral.empty()) item["ephemeral"] = secret.ephemeral;
+    if (is_encrypted) item["encrypted"] = true;
     list.push_back(std::move(item));
   }
   return list;
@@ -180,6 +183,7 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
   std::vector<RecordedSecret> secrets;
   std::string name = options.path;
   bool has_state = true;
+  bool is_encrypted = false;
   if (!options.path.empty()) {
     runtime::FileError error;
     std::optional<std::string> text = runtime::read_file(options.path, error);
@@ -188,6 +192,7 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
       report_error(session, diag::UnusableInput.kind, reason);
       return {};
     }
+    is_encrypted = runtime::looks_encrypted(*text);
     text = driver::plain_text(state_host(session), std::move(*text), options.path);
     if (!text) return {};
     if (runtime::looks_like_plan(*text)) {
@@ -214,6 +219,7 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
     }
     name = read->path;
     has_state = read->found;
+    is_encrypted = read->is_encrypted;
     secrets = runtime::audit_state(read->state, schemas.providers);
     note_remote_outputs(read->state);
   }
@@ -231,9 +237,9 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
   if (!options.json && !has_state && !session.display.entered.empty())
     session.out().write(fmt::format("There is no state at {}.\n", printable(name)));
   else if (!options.json)
-    show_text(secrets, origins, name, specification, session);
-  if (options.strict && !secrets.empty()) session.exit_code = kError;
-  return secrets_json(secrets, origins);
+    show_text(secrets, origins, name, specification, is_encrypted, session);
+  if (options.strict && !secrets.empty() && !is_encrypted) session.exit_code = kError;
+  return secrets_json(secrets, origins, is_encrypted);
 }
 
 void audit_roots(const AuditOptions& options, Session& session) {
@@ -287,7 +293,7 @@ void add_audit_command(CLI::App& app, Session& session) {
   add_directory_arguments(*command, options->roots, "root");
   command->add_option("FILE", options->path, "State file or saved plan (default: the current state)");
   command->add_flag("--json", options->json, "Print the result as JSON");
-  command->add_flag("--strict", options->strict, "Exit with an error if any secret is found");
+  command->add_flag("--strict", options->strict, "Exit with an error if any secret is stored in plaintext");
   add_tag_option(*command, options->tags);
   command->callback([options, &session] { run_audit(*options, session); });
 }

@@ -1,4 +1,4 @@
-#include "tools/driver/compile/key_recipients.h"
+#include "tools/driver/compile/encryption_facts.h"
 
 #include <fmt/format.h>
 
@@ -25,6 +25,17 @@ std::vector<passes::OutsideRecipient> key_recipients(Compilation& compilation) {
     out.push_back({{passes::PlaceKind::KeyProvider, name, trusted, part.header}, sources.check_references(alone)});
   }
   return out;
+}
+
+bool encrypts_state(Compilation& compilation) {
+  Diagnostics reported;
+  load::EncryptionSources sources(compilation.is_terraform() ? &compilation.terraform().root() : nullptr,
+                                  compilation.environment, compilation.sources, compilation.names, reported);
+  const std::optional<load::EncryptionBlock> settings = sources.settings();
+  if (!settings || !settings->state) return false;
+  // A run refuses an enforced block that has no method.
+  if (settings->state->enforced || !settings->state->method) return settings->state->enforced;
+  return sources.methods_in(settings->state->method) == std::set<std::string>{"aes_gcm"};
 }
 
 }  // namespace pravo::driver
