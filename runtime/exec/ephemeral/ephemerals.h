@@ -85,7 +85,8 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   // Lets go the values of those that are closed, and what was made of them. Not while a value is being computed.
   void forget_closed();
 
-  // --- providers that are configured from them
+  // --- providers that are configured from them, and the age of all providers
+  bool limits_age() const { return applying_ && with_.context.ephemeral_max_age.has_value(); }
   // The open instances that an evaluated value was computed from.
   OpeningList sources_of(Interpreter& interpreter, ValueRef value, bool recorded);
   // These two first reopen the sources that are too old. The second then leaves a running provider to be started anew.
@@ -191,6 +192,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   // --- ephemerals_reopen.cpp
   // A resource for which the value must stay the same; kNoNode if it only configures providers.
   NodeIndex pinning_user(NodeIndex ephemeral);
+  bool is_too_old(std::chrono::steady_clock::time_point since) const;
   bool is_stale(const Opening& opening);
   Step<> await_fresh(TaskId task, const OpeningList& sources);
   void note_used(const OpeningList& sources);

@@ -181,13 +181,14 @@ void Ephemerals::leave_unneeded() {
 }
 
 void Ephemerals::end() {
-  if (!any()) return;
+  if (!any() && !limits_age()) return;
   // Nothing is to be done any more, so nobody needs a provider but what is open.
-  with_.providers.release_all_except(lifetimes_.end_users());
+  if (any()) with_.providers.release_all_except(lifetimes_.end_users());
   with_.scheduler.run();
   openings_.end_all_uses();
   end_replaced();
   with_.scheduler.run();
+  if (!any()) return;
   // What is left was held by tasks that waited for each other, or never got their turn.
   for (size_t lease = of_lease_.size(); lease-- > 0;) {
     const std::shared_ptr<Opening> opening = of_lease_[lease].lock();

@@ -35,7 +35,8 @@ OpeningList Ephemerals::sources_of(Interpreter& interpreter, ValueRef value, boo
 
 Step<> Ephemerals::start_provider(TaskId task, ProviderUse use, OpeningList sources) {
   PRAVO_AWAIT(await_fresh(task, sources));
-  openings_.provider_started(use, std::move(sources));
+  if (!sources.empty() || (limits_age() && order_.configs[use.config].address != kBuiltinProvider))
+    openings_.provider_started(use, std::move(sources));
   return {};
 }
 
@@ -113,15 +114,19 @@ NodeIndex Ephemerals::pinning_user(NodeIndex ephemeral) {
   return pinning_users_[ephemeral];
 }
 
-// A credential may end with the one that it was obtained with, as a Vault lease does with its token.
+bool Ephemerals::is_too_old(std::chrono::steady_clock::time_point since) const {
+  return limits_age() && std::chrono::steady_clock::now() - since > *with_.context.ephemeral_max_age;
+}
+
+// A credential may end with the one that it was obtained with, as a Vault lease does with its provider's token.
 bool Ephemerals::is_stale(const Opening& opening) {
   return pinning_user(instances_[opening.instance].use.node) == kNoNode &&
-         (opening.is_replaced || std::chrono::steady_clock::now() - opening.since > *with_.context.ephemeral_max_age ||
+         (opening.is_replaced || is_too_old(opening.issuer != nullptr ? opening.issuer->since : opening.since) ||
           std::ranges::any_of(opening.sources, [this](const auto& source) { return is_stale(*source); }));
 }
 
 Step<> Ephemerals::await_fresh(TaskId task, const OpeningList& sources) {
-  if (!applying_ || !with_.context.ephemeral_max_age || with_.context.stopping()) return {};
+  if (!limits_age() || with_.context.stopping()) return {};
   std::vector<EventId> events;
   for (const std::shared_ptr<Opening>& source : sources) {
     Instance& e = instances_[source->instance];
@@ -145,7 +150,9 @@ Step<> Ephemerals::replace_stale_provider(TaskId task, ProviderUse use) {
   const ProviderStart* start = openings_.current(use).get();
   if (start == nullptr) return {};
   PRAVO_AWAIT(await_fresh(task, start->sources));
-  if (std::ranges::none_of(start->sources, &Opening::is_replaced)) return {};
+  // Its own login expires too. Each instance serves one request, or a short age would let none.
+  const bool has_expired = start->was_used && is_too_old(start->since) && !with_.context.stopping();
+  if (!has_expired && std::ranges::none_of(start->sources, &Opening::is_replaced)) return {};
   // Until the old instance has ended, it may need a tunnel too.
   lifetimes_.provider_held(start->block);
   openings_.replace(use, with_.providers.detach(use));

@@ -19,7 +19,6 @@ std::shared_ptr<T> take_unshared(std::vector<std::shared_ptr<T>>& list) {
 }  // namespace
 
 void Openings::provider_started(ProviderUse use, OpeningList sources) {
-  if (sources.empty()) return;
   current_[use.index()] =
       std::make_shared<ProviderStart>(ProviderStart{{configs_.block_of(use.config), use.recorded}, std::move(sources)});
 }
@@ -35,7 +34,10 @@ std::shared_ptr<ProviderStart> Openings::current(ProviderUse use) const {
   return found == current_.end() ? nullptr : found->second;
 }
 
-void Openings::begin_use(TaskId task, const std::shared_ptr<ProviderStart>& start) { uses_.emplace(task, start); }
+void Openings::begin_use(TaskId task, const std::shared_ptr<ProviderStart>& start) {
+  start->was_used = true;
+  uses_.emplace(task, start);
+}
 
 std::shared_ptr<ProviderStart> Openings::used_by(std::optional<TaskId> task, ProviderUse use) const {
   std::shared_ptr<ProviderStart> out = current(use);

@@ -24,7 +24,7 @@ struct Opening {
   uint32_t instance = 0;
   std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
   OpeningList sources;                    // of its arguments, and of `issuer`
-  std::shared_ptr<ProviderStart> issuer;  // null if no ephemeral resource configures its provider
+  std::shared_ptr<ProviderStart> issuer;  // may be null
   std::optional<Leases::Id> lease;
   LeftBehind::Open* noted = nullptr;
   Value secret;  // what messages must not show
@@ -37,11 +37,13 @@ struct Opening {
   }
 };
 
-// One provider instance that is configured from ephemeral resources.
+// One provider instance that is configured from ephemeral resources, or that has a maximum age.
 struct ProviderStart {
   ProviderUse block;
   OpeningList sources;
   std::shared_ptr<provider::Provider> replaced{};  // the instance, once the pool has given it up
+  std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
+  bool was_used = false;
 };
 
 class Openings {
@@ -51,7 +53,7 @@ class Openings {
   void provider_started(ProviderUse use, OpeningList sources);
   // Also ends the uses of all its instances.
   void provider_ended(ProviderUse block);
-  // Null if it has no sources, or is not running.
+  // Null if its start was not recorded, or it is not running.
   std::shared_ptr<ProviderStart> current(ProviderUse use) const;
 
   void begin_use(TaskId task, const std::shared_ptr<ProviderStart>& start);

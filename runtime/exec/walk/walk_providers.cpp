@@ -213,7 +213,9 @@ Step<> Walk::configure_provider(TaskId task, ProviderUse use) {
     return reporter_.report(messages, modules_.body(c.module), written, place, c.name, {}, false, {},
                             [&] { return provider_notes(use, {}); });
   };
-  providers_.start(use, evaluated.value.without_deep_marks(), report, evaluated.idle);
+  // The age of an idle instance is not known.
+  providers_.start(use, evaluated.value.without_deep_marks(), report,
+                   ephemerals_.limits_age() ? nullptr : evaluated.idle);
   return {};
 }
 
