@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "runtime/builtin/own_providers.h"
+#include "runtime/exec/core/run_context.h"
 #include "runtime/install/hash.h"
 #include "runtime/install/installed.h"
 #include "runtime/install/opentofu.h"
@@ -38,7 +39,7 @@ std::string check_package(const install::InstalledProvider& provider, const std:
 }  // namespace
 
 Environment without_inputs(const Environment& environment) {
-  std::vector<std::string> hidden;
+  std::vector<std::string> hidden{std::string(kWriteOnlyKeyVariable)};
   for (const std::string_view entry : environment.entries())
     if (entry.starts_with("TF_VAR_") || entry.starts_with("TF_CLI_ARGS")) hidden.emplace_back(variable_name(entry));
   return environment.without(hidden);

@@ -60,7 +60,9 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
     options.decode_variables = [compiler](std::string_view text) { return compiler->parse_variables(text); };
   registry.add(std::string(kBuiltinProvider), [options] { return builtin::make_terraform_provider(options); });
   registry.add(std::string(kPravoProvider), [states = options.states] { return builtin::make_pravo_provider(states); });
-  const Environment environment = around.passes_inputs ? around.environment : without_inputs(around.environment);
+  const Environment environment = around.passes_inputs
+                                      ? around.environment.without(std::vector{std::string(kWriteOnlyKeyVariable)})
+                                      : without_inputs(around.environment);
   Plugins plugins = find_plugins(".", environment, around.dialect);
   for (provider::PluginOptions& plugin : plugins.found) {
     plugin.stop = around.stop;

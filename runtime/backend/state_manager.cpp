@@ -282,8 +282,8 @@ bool StateManager::same_contents(const State& state, StateSchemas& schemas) cons
     for (auto& [name, output] : side->outputs) output.hidden.clear();
     side->for_each([](StateResource& resource) {
       for (StateInstance& instance : resource.instances) {
-        if (instance.current) instance.current->hidden.clear();
-        for (auto& [key, object] : instance.deposed) object.hidden.clear();
+        if (instance.current) instance.current->hidden = instance.current->write_only = "";
+        for (auto& [key, object] : instance.deposed) object.hidden = object.write_only = "";
       }
     });
   }

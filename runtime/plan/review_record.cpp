@@ -111,6 +111,10 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
     append_review_list(out, "data_destroys", record.data_destroys, [&](const auto& entry) {
       out += format_text_fields({{"address", entry.first}, {"cause", entry.second}});
     });
+  if (!record.input_files.empty())
+    append_review_list(out, "input_files", record.input_files, [&](const auto& entry) {
+      out += format_text_fields({{"variable", entry.first}, {"file", entry.second}});
+    });
   append_texts_if_any(out, "allowed_destroys", {record.allowed_destroys.begin(), record.allowed_destroys.end()});
   append_review_list(out, "keys", redactions.keys,
                      [&](const std::string& key) { append_json_string(out, key, false); });
@@ -165,6 +169,11 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
       read_elements(reader, [&] {
         auto one = read_review_texts(reader);
         record.data_destroys.emplace(one["address"], one["cause"]);
+      });
+    } else if (key == "input_files") {
+      read_elements(reader, [&] {
+        auto one = read_review_texts(reader);
+        record.input_files.emplace(one["variable"], one["file"]);
       });
     } else if (key == "allowed_destroys") {
       read_elements(reader, [&] { record.allowed_destroys.insert(read_text(reader)); });

@@ -51,6 +51,8 @@ struct ReviewRecord {
   // What the apply stores as InstanceObject::hidden, by address or "output NAME", unless nothing is hidden. Nothing in
   // a plan whose secrets were not traced.
   std::optional<std::map<std::string, std::string>> hidden;
+  // By variable, as in SecretSources, for an apply that records write-only arguments: a file's name can make a secret.
+  std::map<std::string, std::string> input_files;
   bool is_strict = false;
   std::vector<std::string> protected_destroys;       // addresses, which every view puts first
   std::map<std::string, std::string> data_destroys;  // likewise, of the objects that hold data, with the cause

@@ -50,6 +50,8 @@ struct InstanceObject {
   std::string hidden;
   // The id of the change set that has created or updated it, until that one is finished.
   std::string deployment;
+  // The digests of the write-only arguments that were last sent, as JSON. Empty: there are none.
+  std::string write_only;
 };
 
 struct StateInstance {

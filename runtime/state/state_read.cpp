@@ -218,6 +218,8 @@ class StateParser {
         object.prevent_destroy = read_flag(reader_);
       } else if (key == "pravo_deployment") {
         object.deployment = read_text(reader_);
+      } else if (key == "pravo_write_only") {
+        object.write_only = read_text(reader_);
       } else if (key == "pravo_hidden") {
         object.hidden = read_text(reader_);
       } else if (key == "skip_destroy") {

@@ -161,6 +161,7 @@ void write_object(Writer& w, const InstanceKey& key, std::string_view deposed, c
   if (object.prevent_destroy) w.flag("prevent_destroy");
   if (!object.hidden.empty()) w.member("pravo_hidden", object.hidden);
   if (!object.deployment.empty()) w.member("pravo_deployment", object.deployment);
+  if (!object.write_only.empty()) w.member("pravo_write_only", object.write_only);
   w.close('}');
 }
 

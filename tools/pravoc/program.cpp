@@ -23,6 +23,7 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/builtin/own_providers.h"
+#include "runtime/exec/core/run_context.h"
 #include "runtime/provider/reattach.h"
 #include "runtime/support/log.h"
 #include "tools/driver/compile/remembered.h"
@@ -127,6 +128,15 @@ std::string fault_of_own_providers() {
                                   : fmt::format("did you mean `{}`?", near));
 }
 
+// With a key that can be guessed, a digest in the state would give a weak secret away.
+std::string fault_of_write_only_key() {
+  constexpr size_t kShortest = 32;
+  const size_t length = Environment().get(runtime::kWriteOnlyKeyVariable).size();
+  if (length == 0 || length >= kShortest) return {};
+  return fmt::format("{} must have at least {} characters; `openssl rand -hex 32` makes such a key",
+                     runtime::kWriteOnlyKeyVariable, kShortest);
+}
+
 void add_commands(CLI::App& app, Session& session) {
   add_check_command(app, session);
   add_affected_command(app, session);
@@ -220,6 +230,7 @@ int run_program(Session& session, int argc, char** argv) {
   }
   std::string fault = fault_of_reattach();
   if (fault.empty()) fault = fault_of_own_providers();
+  if (fault.empty()) fault = fault_of_write_only_key();
   if (!fault.empty()) return fail_before_parsing(session, diag::InvalidEnvironment.kind, fault);
   rewrite_version(arguments);
   if (arguments.empty()) arguments.emplace_back("--help");

@@ -30,7 +30,7 @@ Provisioners::Provisioners(const Collaborators& with) : with_(with) {
   world_.stop_was_sent = context.stop_was_sent;
   world_.left_behind = context.left_behind;
   const ModuleBody& root = context.program.body(ModuleId(0));
-  std::vector<std::string> hidden;
+  std::vector<std::string> hidden{std::string(kWriteOnlyKeyVariable)};
   for (const VariableInfo& variable : root.variables)
     if (any(root.inst(variable.inst).marks & MarkSet::Ephemeral))
       hidden.push_back("TF_VAR_" + std::string(context.program.text(variable.name)));

@@ -336,6 +336,8 @@ Step<> ApplyWalk::run_managed(TaskId id, Planned& planned) {
     planned_name.facts = facts_of_create(info, type.block, config, *place);
   std::optional<StateWriter::Ticket> intent = state_.note_intent(*provider, change.address, {}, action, planned_name);
   if (!intent) return Halt::Failed;
+  const InstanceObject* recorded = replace ? nullptr : state_.object(change.address);
+  planned.write_only = digests_.record(change, type.block, config, recorded == nullptr ? "" : recorded->write_only);
   if (change.action == Action::CreateThenDelete)
     destroys_[planned.node->replaced].deposed = state_.set_aside(change.address, true);
   auto input = std::make_shared<ApplyInput>();
@@ -345,8 +347,7 @@ Step<> ApplyWalk::run_managed(TaskId id, Planned& planned) {
   input->before = replace ? Value::null(type.block.type) : change.before.without_deep_marks();
   input->config = config.without_deep_marks();
   input->planned = change.after.without_deep_marks();
-  if (const InstanceObject* before = replace ? nullptr : state_.object(change.address))
-    input->prior_private = before->private_data;
+  if (recorded != nullptr) input->prior_private = recorded->private_data;
   if (!replace) input->identity = change.before_identity;
   input->planned_private = change.planned_private;
   input->provider_meta = metas_.find(change.address.resource, info.provider_address);
@@ -397,10 +398,12 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
     if (!create) value = with_ignored_marks(std::move(value), change.before, info);
     value = with_schema_marks(type.block, std::move(value));
     InstanceObject object = new_object(module, task.item, change.address, value, type);
+    object.write_only = std::move(planned.write_only);
     // After a failed update the object may still use what it used before.
     if (const InstanceObject* before = good || create ? nullptr : state_.object(change.address)) {
       object.dependencies = before->dependencies;
       object.hidden = either_record(before->hidden, object.hidden);
+      object.write_only = before->write_only;
     }
     object.tainted = output.tainted;
     if (good) object.deployment = context_.deployment;

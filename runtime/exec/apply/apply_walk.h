@@ -8,6 +8,7 @@
 #include "runtime/exec/apply/apply_provisioners.h"
 #include "runtime/exec/apply/stage_gates.h"
 #include "runtime/exec/guards/declared_objects.h"
+#include "runtime/exec/plan/stale/write_only_digests.h"
 #include "runtime/exec/preflight/phases.h"
 #include "runtime/exec/walk/walk.h"
 
@@ -48,6 +49,7 @@ class ApplyWalk : public Walk {
     bool needless = false;  // once all values were known nothing was left to change
     bool concluded = false;
     TaskId task = UINT32_MAX;  // none before the instance is found
+    std::string write_only{};  // as in InstanceObject, once the change has succeeded
   };
 
   void found_instance(ModuleInstance& module, uint32_t resource, uint32_t row) override;
@@ -105,6 +107,7 @@ class ApplyWalk : public Walk {
   preflight::ApplyPhase preflight_{
       {context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_, reporter_}};
   DeclaredObjects declared_{plan_, context_, providers_.registry()};
+  WriteOnlyDigests digests_{{context_, plan_, *this, interpreter_, instances_, providers_.registry()}};
   std::unordered_map<std::string, Planned> planned_;  // by address
   std::vector<Destroy> destroys_;                     // by DestroyId
   // As in Terraform, an object that was just changed does not record what its `import` block refers to, so a targeted

@@ -57,6 +57,9 @@ struct ProviderMetaBlock {
 };
 
 // Everything that plan and apply have in common.
+// Its value keys the digests of write-only arguments. No provider or provisioner gets it.
+inline constexpr std::string_view kWriteOnlyKeyVariable = "PRAVO_WRITE_ONLY_KEY";
+
 struct RunContext {
   explicit RunContext(const Program& p) : program(p) {}
 
@@ -93,8 +96,10 @@ struct RunContext {
   TestDoubles* doubles = nullptr;                // the mocks and overrides of a test run; null outside tests
   const TestHooks* test = nullptr;               // null outside tests
   std::shared_ptr<const passes::SecretSources> secret_sources;  // for PlanOptions::traces_secrets; may be null
-  std::function<std::vector<Value>()> likely_secrets;           // among the inputs, for the log; may be empty
-  std::function<std::string(SourceRange)> locate;               // "main.tf:3"; may be empty
+  // Computes those for a run that lacks them; may be empty.
+  std::function<std::shared_ptr<const passes::SecretSources>()> find_secret_sources;
+  std::function<std::vector<Value>()> likely_secrets;  // among the inputs, for the log; may be empty
+  std::function<std::string(SourceRange)> locate;      // "main.tf:3"; may be empty
   // The address that a module's `required_providers` gives a name, or "". Without it, templates cannot call providers.
   std::function<std::string(const ModuleBody&, std::string_view local_name)> required_provider;
 

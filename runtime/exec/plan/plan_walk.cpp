@@ -45,6 +45,9 @@ class PlanWalk : public Walk {
   FoundObstacles take_obstacles() { return std::move(found_obstacles_); }
 
  private:
+  bool compares_value_of(NodeIndex ephemeral) override {
+    return !only_looks_ && parts_.plan.mode == PlanMode::Normal && digests_.needs_value_of(ephemeral);
+  }
   void plan(const ChangesPlan&);
   // The components leave out the changes.
   void plan(const RefreshPlan&) { plan(ChangesPlan()); }
@@ -111,7 +114,8 @@ class PlanWalk : public Walk {
   const RecordParts records_{coverage_, moves_, owners_, source_, updates_, destroys_, pre_destroy_, obstacles_};
   Orphans orphans_{parts_, records_};
   ReadPlanner reads_{parts_, records_, orphans_, pending_};
-  ResourcePlanner resources_{parts_, records_, orphans_, places_, {pending_, preflight_, actions_.get()}};
+  WriteOnlyDigests digests_{{context_, builder_.plan(), *this, interpreter_, instances_, providers_.registry()}};
+  ResourcePlanner resources_{parts_, records_, orphans_, places_, digests_, {pending_, preflight_, actions_.get()}};
 
   std::vector<ConfigIndex> recorded_providers_;  // held until the orphans are known, so that none starts twice
   FoundObstacles found_obstacles_;
@@ -232,7 +236,8 @@ void PlanWalk::finish() {
   plan.triggers_planned = actions_ != nullptr;
   if (Adoptions* adoptions = source_.adoptions()) adoptions->finish(plan);
   if (!is_interrupted()) explain_changes(parts_, plan);
-  if (goes_on()) report_stale_write_only(parts_, resources_.known_configs());
+  if (goes_on()) report_stale_write_only(parts_, resources_.write_only_facts());
+  if (resources_.sends_write_only()) plan.review.input_files = digests_.input_files();
   if (!is_interrupted() && !parts_.is_destroy()) found_obstacles_ = obstacles_.finish();
   if (!is_interrupted()) list_deferred_destroys(parts_, coverage_, destroys_, plan.deferrals);
   moves_.note_deferred(plan.deferrals);

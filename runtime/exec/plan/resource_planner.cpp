@@ -47,6 +47,10 @@ Step<> ResourcePlanner::plan(TaskId task, const ResourceInfo& info, const Schema
                            : ActionReason::ReplaceByRequest;
   if (is_triggered) instance.replace = ActionReason::ReplaceByTriggers;
   if (instance.recorded != nullptr) records_.coverage.claim(*instance.recorded);
+  if (type.block.any_write_only && with_.plan.mode == PlanMode::Normal && instance.record != nullptr)
+    write_only_facts_[instance.address] = {
+        instance.config.is_wholly_known(),
+        digests_.compare(instance.address, type.block, instance.config, instance.record->write_only)};
   if (looks_up) {
     if (const auto no_op = PRAVO_AWAIT(records_.source.find_no_op(instance))) {
       const Schema* identity =
@@ -241,6 +245,8 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
   change.provider = with_.walk.config_name(n);
   change.provider_key = with_.provider_of(instance.task).key;
   warn_of_surprising_change(with_, n, change, instance.config);
+  if (instance.type.block.any_write_only)
+    sends_write_only_ |= write_only_mistakes_.check(n, change, instance.type.block, instance.config);
   const bool is_no_op = change.action == Action::NoOp;
   // What `-replace` names may be a no-op otherwise.
   if (!change.unread && change.reason != ActionReason::ReplaceByRequest)
@@ -268,7 +274,6 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
   with_.builder.add_change(std::move(change));
   PRAVO_AWAIT(with_.walk.finish_instance(instance.task, std::move(value), changes_object));
   const bool has_write_only = instance.type.block.any_write_only;
-  if (has_write_only && instance.config.is_wholly_known()) known_configs_.insert(instance.address);
   // The values of its configuration stay only for conditions, and for the searches for a cause and for stale arguments.
   if (info.expand.valid() && info.conditions.empty() && ((is_no_op && !has_write_only) || instance.record == nullptr))
     with_.interpreter.release_row(*task.module, info.expand, task.row);

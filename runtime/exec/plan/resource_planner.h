@@ -5,6 +5,8 @@
 #include "runtime/exec/plan/objects/orphans.h"
 #include "runtime/exec/plan/parts/pending_changes.h"
 #include "runtime/exec/plan/parts/triggers.h"
+#include "runtime/exec/plan/stale/stale_write_only.h"
+#include "runtime/exec/plan/stale/write_only_mistakes.h"
 #include "runtime/exec/preflight/phases.h"
 
 namespace pravo::runtime {
@@ -18,12 +20,13 @@ class ResourcePlanner {
     ActionPlanner* actions;
   };
   ResourcePlanner(const PlanParts& parts, const RecordParts& records, Orphans& orphans, ProviderPlaces& places,
-                  Listeners listeners)
-      : with_(parts), records_(records), orphans_(orphans), places_(places), listeners_(listeners) {}
+                  WriteOnlyDigests& digests, Listeners listeners)
+      : with_(parts), records_(records), orphans_(orphans), places_(places), digests_(digests), listeners_(listeners) {}
 
   Step<> plan(TaskId task, const ResourceInfo& info, const Schema& type);
   // For report_stale_write_only().
-  const std::set<InstanceAddress>& known_configs() const { return known_configs_; }
+  const std::map<InstanceAddress, WriteOnlyFacts>& write_only_facts() const { return write_only_facts_; }
+  bool sends_write_only() const { return sends_write_only_; }
 
  private:
   // How the object was read.
@@ -48,10 +51,13 @@ class ResourcePlanner {
   const RecordParts& records_;
   Orphans& orphans_;
   ProviderPlaces& places_;
+  WriteOnlyDigests& digests_;
   const Listeners listeners_;
   Triggers triggers_{with_, records_.coverage};
   const std::set<InstanceAddress> to_replace_{with_.options.replace.begin(), with_.options.replace.end()};
-  std::set<InstanceAddress> known_configs_;
+  std::map<InstanceAddress, WriteOnlyFacts> write_only_facts_;
+  WriteOnlyMistakes write_only_mistakes_{with_};
+  bool sends_write_only_ = false;
 };
 
 }  // namespace pravo::runtime

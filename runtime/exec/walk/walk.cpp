@@ -409,7 +409,8 @@ void Walk::found_instance(ModuleInstance& module, uint32_t resource, uint32_t ro
 void Walk::found_ephemeral(ModuleInstance& module, uint32_t resource, uint32_t row) {
   // A refresh has no apply that could evaluate the conditions later.
   const bool is_guard = only_looks_ && !module.body().resources[resource].conditions.empty();
-  ephemerals_.found(module, resource, row, needs_no_secrets_ && !is_guard);
+  ephemerals_.found(module, resource, row,
+                    needs_no_secrets_ && !is_guard && !compares_value_of(node(module, resource)));
 }
 
 void Walk::end() {

@@ -264,7 +264,8 @@ class Walk : public EffectSource, public TaskRunner, public InstanceSteps, priva
   Conditions conditions_;
   Reporter reporter_;
   WithheldUses withheld_{diags_};
-  bool missed_object_ = false;     // a resource that is taken from the state was not there
+  bool missed_object_ = false;  // a resource that is taken from the state was not there
+  virtual bool compares_value_of(NodeIndex /*ephemeral*/) { return false; }  // the exceptions to the next
   bool needs_no_secrets_ = false;  // ephemeral values that only write-only attributes take stay unknown
   Ephemerals ephemerals_;
   ProviderPlaces places_{context_, scheduler_};

@@ -12,6 +12,8 @@ namespace pravo::runtime {
 using HiddenRecords = std::map<std::string, std::string>;
 // Beside those: InstanceObject::deployment of the current object, or State::applies.
 inline constexpr const char* kAppliesKey = "[applies]";
+// Likewise InstanceObject::write_only.
+inline constexpr const char* kWriteOnlyKey = "[write-only]";
 
 // At the end of a file. Empty records are left out.
 void append_hidden_comment(std::string& out, const HiddenRecords& records);

@@ -25,6 +25,7 @@ class RecordReader {
     });
     current_.hidden = hidden[""];
     current_.deployment = hidden[kAppliesKey];
+    current_.write_only = hidden[kWriteOnlyKey];
     for (auto& [key, object] : instance_.deposed) object.hidden = hidden[key];
     if (!reader_.failed()) add_to(state);
   }

@@ -79,7 +79,10 @@ void append_record(std::string& out, const StateResource& resource, const Schema
   append_record_section(out, "resources", resource.address.name, members.object());
   if (instance.current) append_record_section(out, "attributes", resource.address.name, attributes.json);
   HiddenRecords hidden;
-  if (instance.current) hidden = {{"", instance.current->hidden}, {kAppliesKey, instance.current->deployment}};
+  if (instance.current)
+    hidden = {{"", instance.current->hidden},
+              {kAppliesKey, instance.current->deployment},
+              {kWriteOnlyKey, instance.current->write_only}};
   for (const auto& [key, object] : instance.deposed) hidden[key] = object.hidden;
   append_hidden_comment(out, hidden);
 }

@@ -331,6 +331,10 @@ bool Run::open_state() {
   context.deployment = settings_.deployment;
   context.log = log_.get();
   context.likely_secrets = [this] { return likely_secrets(*compilation_); };
+  context.find_secret_sources = [this] {
+    return std::make_shared<const passes::SecretSources>(
+        find_secret_sources(*compilation_, host_.environment.resolve("."), provider_schemas_.get()));
+  };
   host_.signals.connect(context);
   if (purpose_.shows_progress) context.observer = &host_.listener;
   context.compiler = &templates_;
@@ -419,8 +423,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
   if ((options.traces_secrets || options.records_secrets) && !context_->secret_sources)
-    context_->secret_sources = std::make_shared<passes::SecretSources>(
-        find_secret_sources(*compilation_, host_.environment.resolve("."), provider_schemas_.get()));
+    context_->secret_sources = context_->find_secret_sources();
   runtime::PlanResult result = make_plan(options, std::move(prior));
   if (result.plan) {
     if (compilation_->is_specification()) annotate_for_specification(*result.plan);

@@ -26,6 +26,15 @@ Value with_unknowns_withheld(const Value& value) {
 
 }  // namespace
 
+void hide_ephemeral_inputs(const Program& program, InterpreterOptions& options) {
+  const ModuleBody& root = program.body(ModuleId(0));
+  for (RootInput& input : options.inputs)
+    for (const VariableInfo& variable : root.variables)
+      if (variable.name == input.name && !input.value.is_null() &&
+          contains(root.inst(variable.inst).marks, MarkSet::Ephemeral))
+        input.value = Value::unknown(variable.type.type.without_optional());
+}
+
 SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSources* sources, EvalHost& host,
                                SecretFlow& flow)
     : program_(program), host_(host), flow_(flow), marker_(program, sources) {

@@ -3,10 +3,14 @@
 
 #include "ir/eval/eval_host.h"
 #include "passes/analysis/secret_marker.h"
+#include "runtime/interp/interpreter.h"
 #include "runtime/plan/secret_flow.h"
 #include "runtime/redact/secret_copies.h"
 
 namespace pravo::runtime {
+
+// No ephemeral value may get into a flow.
+void hide_ephemeral_inputs(const Program& program, InterpreterOptions& options);
 
 class SecretRecorder {
  public:

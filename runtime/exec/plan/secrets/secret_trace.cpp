@@ -73,12 +73,7 @@ class SecretTrace final : private EffectSource {
   InterpreterOptions options() {
     InterpreterOptions out = interpreter_options(with_.context, false);
     out.oracle = nullptr;
-    // No ephemeral value may get into the flow.
-    for (RootInput& input : out.inputs)
-      for (const VariableInfo& variable : program_.body(ModuleId(0)).variables)
-        if (variable.name == input.name && !input.value.is_null() &&
-            contains(program_.body(ModuleId(0)).inst(variable.inst).marks, MarkSet::Ephemeral))
-          input.value = Value::unknown(variable.type.type.without_optional());
+    hide_ephemeral_inputs(program_, out);
     out.mark_value = std::bind_front(&SecretRecorder::mark, &recorder_);
     return out;
   }

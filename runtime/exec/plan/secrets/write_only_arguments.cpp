@@ -44,6 +44,21 @@ void add_write_only(const SchemaBlock& schema, NestingMode nesting, const Value&
 
 }  // namespace
 
+std::string argument_name(const Path& path) {
+  std::string out;
+  for (const PathStep& step : path)
+    if (step.kind == PathStep::Kind::Attribute) out.append(out.empty() ? "" : ".").append(step.name.view());
+  return out;
+}
+
+ValuePart part_at(const Path& path) {
+  ValuePart part;
+  for (const PathStep& step : path)
+    part.keys.emplace_back(step.kind == PathStep::Kind::Index ? std::to_string(step.index)
+                                                              : std::string(step.name.view()));
+  return part;
+}
+
 std::vector<WriteOnlyArgument> write_only_arguments(const SchemaBlock& schema, const Value& object) {
   std::vector<WriteOnlyArgument> out;
   add_write_only(schema, NestingMode::Single, object, {}, out);

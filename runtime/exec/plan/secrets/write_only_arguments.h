@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "ir/schema/schema.h"
+#include "runtime/exec/core/value_tracer.h"
 #include "runtime/plan/change.h"
 
 namespace pravo::runtime {
@@ -16,6 +17,9 @@ struct WriteOnlyArgument {
   Path version;  // of the argument whose change sends it again; empty if it has none
 };
 
+// Without the keys of maps, which may be secret.
+std::string argument_name(const Path& path);
+ValuePart part_at(const Path& path);
 // Those of an object, with one entry for each of its nested blocks.
 std::vector<WriteOnlyArgument> write_only_arguments(const SchemaBlock& schema, const Value& object);
 // Without a version argument, each update is taken to send it.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <llvm/Support/SaveAndRestore.h>
 
 #include "ir/diagnostics/runtime.h"
@@ -160,35 +161,26 @@ class ChangedSourceSearch {
   std::set<InstanceAddress> seen_readers_;
 };
 
-// Without the keys of maps, which may be secret.
-std::string argument_name(const Path& path) {
-  std::string out;
-  for (const PathStep& step : path)
-    if (step.kind == PathStep::Kind::Attribute) out.append(out.empty() ? "" : ".").append(step.name.view());
-  return out;
-}
-
-ValuePart part_at(const Path& path) {
-  ValuePart part;
-  for (const PathStep& step : path)
-    part.keys.emplace_back(step.kind == PathStep::Kind::Index ? std::to_string(step.index)
-                                                              : std::string(step.name.view()));
-  return part;
-}
-
 class StaleCheck {
  public:
-  explicit StaleCheck(const PlanParts& parts) : with_(parts) {}
-  void check(const InstanceAddress& address, const ResourceInfo& info, const InstanceObject& record, bool is_known);
+  StaleCheck(const PlanParts& parts, bool has_news) : with_(parts), has_news_(has_news) {}
+  void check(const InstanceAddress& address, const ResourceInfo& info, const InstanceObject& record,
+             const WriteOnlyFacts& facts);
+  void note_uncompared();
 
  private:
   const PlanParts& with_;
   const RemovedInstances removed_{with_};
+  const bool has_news_;  // without, there is no change to trace
   std::optional<LeftOutValues> left_out_;
+  std::map<DigestComparison, std::vector<std::string>> uncompared_;
 };
 
 void StaleCheck::check(const InstanceAddress& address, const ResourceInfo& info, const InstanceObject& record,
-                       bool is_known) {
+                       const WriteOnlyFacts& facts) {
+  const bool traces =
+      has_news_ && with_.graph.involves_resources(with_.graph.needs_of(declared_block(with_.graph, address.resource)));
+  if (!traces && facts.digests.empty()) return;
   const SchemaBlock& schema = with_.walk.schema(info)->block;
   // An instance that `-target` leaves out, or that is deferred, has no change.
   const InstanceChange* change = find_change(with_.plan.changes, address);
@@ -198,29 +190,51 @@ void StaleCheck::check(const InstanceAddress& address, const ResourceInfo& info,
   const ValueRef instance = find_in_walk(interpreter, with_.graph, address).instance;
   if (!object.ok() || instance.module == nullptr) return;
   const ValueRef config = config_of_instance(*instance.module, instance.instruction().payload, instance.row);
-  for (const WriteOnlyArgument& argument : write_only_arguments(schema, *object)) {
+  const std::vector<WriteOnlyArgument> arguments = write_only_arguments(schema, *object);
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    const WriteOnlyArgument& argument = arguments[i];
     if (change != nullptr && sends(*change, argument)) continue;
     const ChangePath path =
-        ChangedSourceSearch(with_, interpreter, removed_, is_known).find(config, part_at(argument.path));
-    if (path.empty()) continue;
+        traces ? ChangedSourceSearch(with_, interpreter, removed_, facts.is_known).find(config, part_at(argument.path))
+               : ChangePath();
     const std::string name = argument_name(argument.path);
+    if (path.empty()) {
+      const auto digest = facts.digests.find(name_in_record(arguments, i));
+      if (digest == facts.digests.end()) continue;
+      if (digest->second != DigestComparison::Differs) {
+        uncompared_[digest->second].push_back(fmt::format("`{}` of `{}`", name, address.to_string()));
+        continue;
+      }
+    }
     const SourceRange range =
         range_of(with_.context.program, config.module->body(), config.inst, argument.path, info.range);
     const std::string remedy = argument.version.empty()
                                    ? "the object is updated or replaced"
                                    : fmt::format("`{}` is raised", argument_name(argument.version));
     auto report =
-        with_.diags.emit(range, diag::WriteOnlyStale, name, address.to_string(), remedy, path.front().message);
+        with_.diags.emit(range, diag::WriteOnlyStale, name, address.to_string(), remedy,
+                         path.empty() ? "its value has changed since it was last sent" : path.front().message);
     report.address(address.to_string());
     for (const TraceStep& step : path) report.step(step.range.valid() ? step.range : range, step.message);
-    report.step(range, fmt::format("into the write-only argument `{}`", name));
+    if (!path.empty()) report.step(range, fmt::format("into the write-only argument `{}`", name));
     if (change == nullptr) report.note({}, "this plan leaves the object out");
   }
 }
 
+void StaleCheck::note_uncompared() {
+  std::vector<std::string> parts;
+  for (const auto& [reason, names] : uncompared_)
+    parts.push_back(fmt::format("{} for {}{}",
+                                reason == DigestComparison::NoRecord
+                                    ? "no digest is recorded"
+                                    : "PRAVO_WRITE_ONLY_KEY is not the key that was used",
+                                names.front(), names.size() == 1 ? "" : fmt::format(" and {} more", names.size() - 1)));
+  if (!parts.empty()) with_.diags.emit({}, diag::WriteOnlyUncompared, fmt::format("{}", fmt::join(parts, "; ")));
+}
+
 }  // namespace
 
-void report_stale_write_only(const PlanParts& parts, const std::set<InstanceAddress>& known_configs) {
+void report_stale_write_only(const PlanParts& parts, const std::map<InstanceAddress, WriteOnlyFacts>& facts) {
   if (parts.plan.mode != PlanMode::Normal) return;
   bool has_recipients = false;
   bool has_news =
@@ -228,22 +242,25 @@ void report_stale_write_only(const PlanParts& parts, const std::set<InstanceAddr
   const auto is_recipient = [&](NodeIndex n) {
     const ResourceInfo& info = parts.graph.info(n);
     const Schema* schema = info.mode == ResourceMode::Managed ? parts.walk.schema(info) : nullptr;
-    return schema != nullptr && schema->block.any_write_only && !info.ignore_all_changes &&
-           parts.graph.involves_resources(parts.graph.needs_of(n));
+    return schema != nullptr && schema->block.any_write_only && !info.ignore_all_changes;
   };
   for (NodeIndex n = 0; n < parts.graph.size() && parts.graph[n].is_resource(); ++n) {
     has_recipients |= is_recipient(n);
     has_news |= parts.walk.reads_other_state(parts.graph.info(n));
   }
-  if (!has_recipients || !has_news) return;
-  StaleCheck stale(parts);
+  if (!has_recipients) return;
+  StaleCheck stale(parts, has_news);
   for (const StateResource* resource : parts.plan.prior.address_order()) {
     const NodeIndex n = declared_block(parts.graph, resource->address);
     if (n == kNoNode || !is_recipient(n)) continue;
     for (const StateInstance& instance : resource->instances)
-      if (const InstanceAddress address{resource->address, instance.key}; instance.current)
-        stale.check(address, parts.graph.info(n), *instance.current, known_configs.contains(address));
+      if (const InstanceAddress address{resource->address, instance.key}; instance.current) {
+        const auto found = facts.find(address);
+        stale.check(address, parts.graph.info(n), *instance.current,
+                    found == facts.end() ? WriteOnlyFacts() : found->second);
+      }
   }
+  stale.note_uncompared();
 }
 
 }  // namespace pravo::runtime
