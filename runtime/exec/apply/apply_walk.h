@@ -6,8 +6,8 @@
 
 #include "runtime/exec/actions/action_invoker.h"
 #include "runtime/exec/apply/apply_provisioners.h"
+#include "runtime/exec/apply/declared_objects.h"
 #include "runtime/exec/apply/stage_gates.h"
-#include "runtime/exec/guards/declared_objects.h"
 #include "runtime/exec/plan/stale/write_only_digests.h"
 #include "runtime/exec/preflight/phases.h"
 #include "runtime/exec/walk/walk.h"

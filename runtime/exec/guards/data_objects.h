@@ -5,8 +5,6 @@
 
 namespace pravo::runtime {
 
-bool holds_data(std::string_view type, const PlanOptions& options);
-
 // Fills in ReviewRecord::data_destroys and `allowed_destroys`.
 void record_destroys(Plan& plan, const PlanOptions& options);
 // With `protect_data`.

@@ -7,7 +7,7 @@
 #include <fmt/ranges.h>
 #include <re2/re2.h>
 
-#include "runtime/exec/guards/declared_objects.h"
+#include "runtime/exec/apply/declared_objects.h"
 #include "runtime/exec/guards/generated_values.h"
 #include "runtime/exec/guards/renames.h"
 #include "runtime/plan/equivalence.h"

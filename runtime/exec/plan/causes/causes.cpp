@@ -11,8 +11,8 @@
 #include <fmt/ranges.h>
 
 #include "ir/diagnostics/guards.h"
+#include "runtime/exec/core/data_types.h"
 #include "runtime/exec/core/declared_block.h"
-#include "runtime/exec/guards/data_objects.h"
 #include "runtime/exec/plan/causes/value_causes.h"
 #include "runtime/show/change_text.h"
 #include "runtime/support/visible.h"

@@ -1,4 +1,4 @@
-#include "runtime/exec/guards/declared_objects.h"
+#include "runtime/exec/apply/declared_objects.h"
 
 #include <algorithm>
 #include <utility>
