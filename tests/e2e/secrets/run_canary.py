@@ -298,7 +298,7 @@ def ends(place):
     slow = ["-var", "steps=touch runs; while [ -e runs ]; do sleep 0.1; done"]
     # The provisioner may end before the interrupt takes effect, so the second run needs a change of its own.
     place.apply("an interrupted run", *slow, "-var=version_of_it=4", stop=signal.SIGINT, status=None)
-    place.apply("a killed run", *slow, "-var=version_of_it=40", stop=signal.SIGKILL, status=None)
+    place.apply("a killed run", slow[0], slow[1] + "; true", "-var=version_of_it=40", stop=signal.SIGKILL, status=None)
     place.run("the recovery", "apply", "-auto-approve", "-refresh-only", *place.given)
     (place.root / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
     place.apply("the run after it")
