@@ -30,8 +30,8 @@ class Messages(ProjectCase):
         self.write('ephemeral "random_password" "a" { length = 20 }\n' + block(
             'resource "terraform_data" "new"',
             'provisioner "local-exec" { command = ephemeral.random_password.a.result }'))
-        self.assertRegex(self.out("plan"), r"(?s)opened before.*1 to destroy\.\n$")
-        self.assertNotIn("opened before", self.out("plan", "-summary"))
+        self.assertNotIn("ephemeral", self.out("plan", "-eager-ephemeral").lower())
+        self.assertIn("ephemeral_op_start", self.out("plan", "-eager-ephemeral", "-json"))
         self.write("outputs.tf", 'output "long" { value = range(50) }')
         screen = self.out("apply", stdin="no\n", code=1).splitlines()[-5:]
         self.assertIn("Changes: 1 to add, 0 to change, 1 to destroy.", screen)

@@ -35,7 +35,6 @@ class RunListener : public runtime::Observer {
   // The errors that stopped the plan are reported next.
   virtual void partly_planned(const runtime::Plan& /*plan*/) {}
   // When ephemeral resources will be open.
-  virtual void lifetimes(std::string_view /*lines*/) {}
   virtual void policy_satisfied(std::string_view /*name*/) {}
   virtual void saved(std::string_view /*plan_file*/) {}
   // Before the apply of a new plan, and of a saved one.
@@ -48,7 +47,6 @@ struct RunHost : Host {
   explicit RunHost(RunListener& run_listener, Host host = {}) : Host(std::move(host)), listener(run_listener) {}
 
   RunListener& listener;
-  bool wants_lifetimes = false;
   const frontend::Frontend* language = nullptr;    // null: that of the directory
   std::function<runtime::StateBackend()> backend;  // in place of the one that the configuration names
   MarkSet judged_marks = MarkSet::None;            // see Predictions

@@ -17,7 +17,6 @@
 #include "ir/diagnostics/staging.h"
 #include "ir/program/language_traits.h"
 #include "runtime/exec/apply/upstream_check.h"
-#include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/change_text.h"
 #include "runtime/support/digest.h"
@@ -144,13 +143,6 @@ std::unique_ptr<runtime::Plan> plan_round(Run& run, const RunRequest& request, R
   return nullptr;
 }
 
-bool has_ephemerals(const Program& program) {
-  return std::any_of(program.bodies.begin(), program.bodies.end(), [](const auto& body) {
-    return std::any_of(body->resources.begin(), body->resources.end(),
-                       [](const ResourceInfo& info) { return info.mode == ResourceMode::Ephemeral; });
-  });
-}
-
 void tell_policies(Run& run) {
   for (const std::string& name : run.policy_names()) run.host().listener.policy_satisfied(name);
 }
@@ -161,10 +153,6 @@ bool show_and_save(Run& run, const RunRequest& request, runtime::Plan& plan) {
   const bool accepted = run.satisfies_policies(plan);
   const bool saves = accepted && !request.out.empty();
   if (!request.out.empty()) record_findings(run, plan);
-  if (run.host().wants_lifetimes && has_ephemerals(run.context().program) && plan.applyable()) {
-    std::string lines = runtime::lifetimes_text(runtime::applying_graph(run.context(), run.providers(), plan));
-    if (!lines.empty()) run.host().listener.lifetimes(lines);
-  }
   Diagnostics of_saving;
   // A special file may be the stream that the plan is printed to.
   side_by_side(

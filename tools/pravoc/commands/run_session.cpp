@@ -61,7 +61,6 @@ bool ask_for_approval(Session& session, const runtime::Plan& plan) {
 
 RunSession::RunSession(Session& session, const RunOptions& options, bool only_plans)
     : ui(make_run_ui(session, options, only_plans)), host(*ui, process_host(session)) {
-  host.wants_lifetimes = !options.json && !session.display.summary && !session.display.concise;
   host.judged_marks = session.judged_marks;
   // A saved plan has its values, and names the ephemeral ones that it needs again.
   host.ask = variable_asker(session, options.input && !options.json && options.plan_file.empty());

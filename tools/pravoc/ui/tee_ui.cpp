@@ -52,7 +52,6 @@ class TeeRunUi : public RunUi {
   void round_started(unsigned round) override { both(&RunUi::round_started, round); }
   void planning(const runtime::State& prior) override { both(&RunUi::planning, prior); }
   void planned(const runtime::Plan& plan) override { both(&RunUi::planned, plan); }
-  void lifetimes(std::string_view text) override { both(&RunUi::lifetimes, text); }
   void partly_planned(const runtime::Plan& plan) override { both(&RunUi::partly_planned, plan); }
   void policy_satisfied(std::string_view name) override { both(&RunUi::policy_satisfied, name); }
   void saved(std::string_view plan_file) override { both(&RunUi::saved, plan_file); }

@@ -22,6 +22,9 @@ using Operation = runtime::Observer::Operation;
 // Not more often than anyone can see: a run may do thousands of things a second.
 constexpr std::chrono::milliseconds kBetweenWrites{80};
 
+// A plan opens its ephemeral resources in every run, which is news only if it makes the user wait.
+constexpr std::chrono::seconds kQuick{2};
+
 // tfcmt takes all text up to such a line for the warnings, or for the changes.
 constexpr std::string_view kSectionRule = "\n────────────────────────────────────────\n\n";
 
@@ -173,6 +176,7 @@ void TextUi::started(const Event& event) {
   running_.add(event);
   // Where the lines below tell it, that something is looked at is no news.
   if (event.operation == Operation::Refresh && live_.possible()) return redraw(false);
+  if (is_on_the_way(event.operation) && !is_applying_) return redraw(false);
   std::string line = session_.out().paint(Style::Bold, object_label(event.address, event.deposed));
   line.append(": ").append(words(event.operation).doing);
   line += id_suffix(event);
@@ -192,6 +196,7 @@ void TextUi::completed(const Event& event) {
   if (!is_on_the_way(event.operation)) ++done_;
   // That an object is still there is no news.
   if (event.operation == Operation::Refresh || event.operation == Operation::Import) return redraw(false);
+  if (is_on_the_way(event.operation) && !is_applying_ && event.elapsed < kQuick) return redraw(false);
   std::string label = object_label(event.address, event.deposed);
   std::string id = event.operation == Operation::Delete ? "" : id_suffix(event);
   say(fmt::format("{}: {} after {}{}\n", session_.out().paint(Style::Bold, label), words(event.operation).done,
@@ -318,11 +323,6 @@ void TextUi::planned(const runtime::Plan& plan) {
   options.after_summary = graph;
   options.show_sensitive = session_.display.show_sensitive;
   show_plan(plan, options, session_);
-}
-
-void TextUi::lifetimes(std::string_view lines) {
-  end();
-  session_.out().write(fmt::format("\nEphemeral resources opened during apply (never stored):\n{}\n", lines));
 }
 
 void TextUi::partly_planned(const runtime::Plan& plan) {

@@ -41,7 +41,6 @@ class TextUi : public RunUi {
   void round_started(unsigned round) override;
   void planning(const runtime::State& prior) override;
   void planned(const runtime::Plan& plan) override;
-  void lifetimes(std::string_view lines) override;
   void partly_planned(const runtime::Plan& plan) override;
   void policy_satisfied(std::string_view name) override;
   void saved(std::string_view plan_file) override;

@@ -221,8 +221,8 @@ class WriteOnly(Incremental):
         self.converge(text(1))
         self.assertNotIn("Opening", self.out("plan", "-incremental"))
         self.write(text(2))
-        planned = self.out("plan", "-incremental", "-out=saved")
-        self.assertIn("Opening", planned)
+        planned = self.out("plan", "-incremental", "-out=saved", "-json")
+        self.assertIn("ephemeral_op_start", planned)
         self.assertIn("0 added, 1 changed, 0 destroyed", self.out("apply", "saved"))
 
 

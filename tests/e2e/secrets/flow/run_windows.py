@@ -6,6 +6,7 @@
 They are valid, so each run has to succeed. What it opens it closes, and nothing is opened or made after an ephemeral resource was
 closed that its own arguments name. A configuration depends on its number alone.
 """
+import json
 import os
 import pathlib
 import random
@@ -20,7 +21,7 @@ PRAVOC = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
 APPLY = "apply -auto-approve"
 RUNS = [APPLY, APPLY, "plan -refresh-only", f"{APPLY} -var=v=2 -parallelism=1", f"{APPLY} -var=v=3 -lazy-ephemeral",
         f"{APPLY} -var=v=4 -eager-ephemeral", "destroy -auto-approve"]
-EVENT = re.compile(r"^(\S+): (Opening|Closing|Creating|Modifying)\.\.\.", re.MULTILINE)
+EVENT = re.compile(r"^(\S+): (open|close|create|update) started", re.MULTILINE)
 
 
 def block(header, *lines):
@@ -138,12 +139,12 @@ def fault_of_windows(output, needs):
     """Of one phase."""
     open_now, closed = [], set()
     for address, event in EVENT.findall(output):
-        if event == "Closing":
+        if event == "close":
             open_now.remove(address)
             closed.add(address)
         elif needs.get(address) in closed.difference(open_now):
             return f"{event} {address} after {needs[address]} was closed"
-        elif event == "Opening":
+        elif event == "open":
             open_now.append(address)
     return f"{open_now} stay open" if open_now else None
 
@@ -153,11 +154,12 @@ def fault_of(configuration, directory):
     (directory / "m/main.tf").write_text(MODULE)
     (directory / "main.tf").write_text("\n".join(configuration.blocks) + "\n")
     for command in RUNS:
-        answer = subprocess.run([PRAVOC, *command.split()], cwd=directory, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                                timeout=120, env=os.environ | {"SAFE_SECRET": "Zq81hunterXy77", "JUDGE_MARKS": "1"})
+        answer = subprocess.run([PRAVOC, *command.split(), "-json"], cwd=directory, stdin=subprocess.DEVNULL, capture_output=True,
+                                text=True, timeout=120, env=os.environ | {"SAFE_SECRET": "Zq81hunterXy77", "JUDGE_MARKS": "1"})
         if answer.returncode:
-            return f"{command}: exit {answer.returncode}\n{answer.stderr}"
-        for phase in re.split(r"^(?:Plan: |No changes)", answer.stdout, flags=re.MULTILINE):
+            return f"{command}: exit {answer.returncode}\n{answer.stdout}{answer.stderr}"
+        messages = "\n".join(json.loads(line)["@message"] for line in answer.stdout.splitlines())
+        for phase in re.split(r"^(?:Plan: |No changes)", messages, flags=re.MULTILINE):
             if fault := fault_of_windows(phase, configuration.needs):
                 return f"{command}: {fault}\n{phase}"
     return None
