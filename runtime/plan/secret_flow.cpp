@@ -8,8 +8,8 @@
 #include "ir/value/json_codec.h"
 #include "passes/analysis/secret_classifier.h"
 #include "runtime/plan/review_record.h"
+#include "runtime/redact/secret_copies.h"
 #include "runtime/redact/secret_filter.h"
-#include "runtime/redact/withhold.h"
 
 namespace pravo::runtime {
 
@@ -67,22 +67,13 @@ Value parse_record(std::string_view stored, bool with_guesses) {
 
 bool hides_declared(std::string_view stored) { return stored.find(kDeclaredMember) != std::string_view::npos; }
 
-bool repeats_secret(std::string_view text, std::span<const Str> secrets) {
-  constexpr size_t kShortest = 5;
-  const auto is_part = [&](const Str& secret) {
-    return secret.size() >= kShortest && text.find(secret.view()) != std::string_view::npos;
-  };
-  return std::ranges::any_of(secrets, is_part) || holds_secret(text, secrets);
-}
-
 bool repeats_own_secret(const Value& object) {
   if (!any(object.deep_marks())) return false;
-  const std::vector<Str> secrets = secret_texts({&object, 1});
+  const SecretCopies secrets(kRepeated, secret_texts({&object, 1}));
   bool repeats = false;
   object.walk([&](std::span<const PathStep>, const Value& part) {
     if (repeats || secrets.empty() || any(part.marks())) return false;
-    if (const std::string text = scalar_text(part); !text.empty())
-      repeats = std::ranges::count(secrets, text, &Str::view) > 0 || repeats_secret(text, secrets);
+    repeats = secrets.is_in(scalar_text(part));
     return true;
   });
   return repeats;

@@ -48,9 +48,6 @@ Value parts_of_outline(const Value& outline);
 Value parse_record(std::string_view stored, bool with_guesses);
 // Whether a stored record hides something that comes from a declared source, and has lost its mark.
 bool hides_declared(std::string_view stored);
-// Whether the text holds one of the secrets, encoded or not. A very short one may be there by chance, and does not
-// count.
-bool repeats_secret(std::string_view text, std::span<const Str> secrets);
 // Whether an unmarked part of the object repeats a marked one.
 bool repeats_own_secret(const Value& object);
 // With kWithheldText for each of passes::secret_parts().

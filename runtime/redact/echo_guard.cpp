@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "ir/base/secret_names.h"
-#include "runtime/redact/withhold.h"
+#include "runtime/redact/secret_copies.h"
 
 namespace pravo::runtime {
 
@@ -19,7 +19,7 @@ bool is_distinctive(std::string_view text) {
   const auto has = [&](char first, char last) {
     return std::ranges::any_of(text, [&](char c) { return c >= first && c <= last; });
   };
-  return text.size() >= kLong || (text.size() >= kShortestWithheld && has('a', 'z') && has('A', 'Z'));
+  return text.size() >= kLong || (text.size() >= kVerbatim.inside && has('a', 'z') && has('A', 'Z'));
 }
 
 void add_ephemeral_texts(const Value& value, std::vector<Str>& out) {
@@ -36,10 +36,11 @@ void add_ephemeral_texts(const Value& value, std::vector<Str>& out) {
 
 // Whether a part that is not ephemeral holds the secret.
 bool stores(const Value& value, const Str& secret) {
+  const SecretCopies copies(kVerbatim, {&secret, 1});
+  const auto holds = [&](const Str& text) { return copies.is_in(text); };
   bool found = false;
   value.walk([&](std::span<const PathStep> /*path*/, const Value& part) {
     if (found || is_ephemeral(part)) return false;
-    const auto holds = [&](const Str& text) { return holds_secret(text.view(), {&secret, 1}); };
     found = part.kind() == ValueKind::String
                 ? holds(part.as_str())
                 : part.kind() == ValueKind::Map && std::ranges::any_of(part.keys().all(), holds);
@@ -48,9 +49,9 @@ bool stores(const Value& value, const Str& secret) {
   return found;
 }
 
-Value with_placeholders(const Value& value, std::span<const Str> secrets, bool& found) {
+Value with_placeholders(const Value& value, const SecretCopies& secrets, bool& found) {
   const auto is_secret = [&](const Str& text) {
-    const bool holds = holds_secret(text.view(), secrets);
+    const bool holds = secrets.is_in(text);
     found |= holds;
     return holds;
   };
@@ -128,7 +129,8 @@ EchoGuard::EchoGuard(const Value& config, std::span<const Str> credentials, std:
     : secrets_(credentials.begin(), credentials.end()) {
   add_ephemeral_texts(config, secrets_);
   std::erase_if(secrets_, [&](const Str& secret) {
-    return std::ranges::any_of(published, [&](const Str& text) { return holds_secret(text.view(), {&secret, 1}); });
+    const SecretCopies copies(kVerbatim, {&secret, 1});
+    return std::ranges::any_of(published, [&](const Str& text) { return copies.is_in(text); });
   });
   if (!secrets_.empty()) config_ = config;
 }
@@ -136,9 +138,9 @@ EchoGuard::EchoGuard(const Value& config, std::span<const Str> credentials, std:
 std::vector<std::string> EchoGuard::withhold_from(Value& object, const Value& prior) const {
   std::vector<std::string> names;
   if (object.kind() != ValueKind::Object) return names;
-  std::vector<Str> echoed;
+  SecretCopies echoed(kVerbatim);
   for (const Str& secret : secrets_)
-    if (stores(object, secret) && !stores(config_, secret) && !stores(prior, secret)) echoed.push_back(secret);
+    if (stores(object, secret) && !stores(config_, secret) && !stores(prior, secret)) echoed.add(Value::string(secret));
   if (echoed.empty()) return names;
   std::vector<Value> parts;
   for (size_t i = 0; i < object.length(); ++i) {

@@ -11,8 +11,7 @@ namespace {
 
 void add_texts_of_notes(std::string_view notes, int depth, std::vector<Str>& out) {
   constexpr int kDeepest = 8;
-  constexpr size_t kShortestNote = 4;
-  if (depth > kDeepest || notes.size() < kShortestNote) return;
+  if (depth > kDeepest || notes.size() < kUncertain.whole) return;
   auto json = nlohmann::json::parse(notes, nullptr, false);
   if (json.is_object() || json.is_array()) {
     for (const auto& part : json)

@@ -32,8 +32,8 @@ class KnownSecrets {
 
   std::vector<Value> sensitive_;  // that are in no filter yet
   std::vector<Value> ephemeral_;
-  SecretFilter coarse_{SecretFilter::Sizes{.whole = 6, .piece = 7}};
-  SecretFilter fine_{SecretFilter::Sizes()};
+  SecretFilter coarse_{kOtherCalls};
+  SecretFilter fine_{kOwnCall};
 };
 
 }  // namespace pravo::runtime

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <llvm/ADT/StringExtras.h>
+#include <cstring>
 
 #include "ir/base/secret_literals.h"
 #include "ir/base/trim.h"
@@ -14,19 +15,21 @@ namespace pravo::runtime {
 
 namespace {
 
-// Shorter texts stand in many places that have nothing to do with each other, unless they are a word of their own
-// there, with letters and digits.
-constexpr size_t kShortestCopy = 8;
-constexpr size_t kShortestWord = 5;
-constexpr size_t kShortestPlainLine = 16;
 constexpr std::string_view kLayout = " \t\r\n";
+constexpr size_t kLongStart = sizeof(uint64_t);
 
-bool is_telling_word(std::string_view text) {
-  return text.size() >= kShortestWord && std::any_of(text.begin(), text.end(), llvm::isAlpha) &&
-         std::any_of(text.begin(), text.end(), llvm::isDigit);
+uint64_t start_of(std::string_view text, size_t length) {
+  uint64_t out = 0;
+  std::memcpy(&out, text.data(), std::min(length, text.size()));
+  return out;
 }
 
-// Unrelated scripts and keys have lines in common, such as `set -e` and `-----BEGIN CERTIFICATE-----`.
+bool is_telling(std::string_view text) {
+  const bool is_word =
+      text.size() >= kShortestWord && llvm::any_of(text, llvm::isAlpha) && llvm::any_of(text, llvm::isDigit);
+  return (text.size() >= kAnyObject.inside || is_word) && !is_common_word(text);
+}
+
 bool is_telling_line(std::string_view line) {
   return looks_secret("", line) ||
          (line.size() >= kShortestPlainLine && line.find_first_of(kLayout) == std::string_view::npos);
@@ -44,71 +47,100 @@ bool stands_alone(std::string_view text, size_t at, size_t length) {
   return (at == 0 || !is_part(at - 1)) && !is_part(at + length);
 }
 
-}  // namespace
-
-void SecretCopies::add(const Value& value, const std::string& where) {
+void for_each_text(const Value& value, llvm::function_ref<void(const Str&)> visit) {
   value.walk([&](std::span<const PathStep>, const Value& part) {
-    std::string text;
-    if (part.kind() == ValueKind::String) text = part.as_string();
-    if (part.kind() == ValueKind::Number) text = part.as_number().to_string();
-    if ((text.size() < kShortestCopy && !is_telling_word(text)) || is_common_word(text)) return true;
-    if (text.starts_with('{') || text.starts_with('['))
-      if (Result<Value> json = decode_json(text); json.ok()) add(*json, where);
-    if (text.find_first_of(kLayout) != std::string::npos) add_parts(text, where);
-    insert(std::move(text), where);
+    if (part.kind() == ValueKind::String) visit(part.as_str());
+    if (part.kind() == ValueKind::Number) visit(Str(part.as_number().to_string()));
     return true;
   });
 }
 
-// What is left of a text after `trimspace`, `indent`, `yamlencode` or `split`.
-void SecretCopies::add_parts(std::string_view text, const std::string& where) {
-  std::string dense = without_layout(text);
-  if ((dense.size() >= kShortestCopy || is_telling_word(dense)) && !is_common_word(dense)) {
+}  // namespace
+
+SecretCopies::SecretCopies(CopyPolicy policy, std::span<const Str> secrets) : policy_(policy) {
+  for (const Str& secret : secrets) add(Value::string(secret));
+}
+
+void SecretCopies::add(const Value& value, const std::string& where) {
+  for_each_text(value, [&](const Str& text) {
+    if (text.size() >= policy_.equal) insert(text, where);
+    if (policy_.has_parts) add_parts(text, where);
+  });
+}
+
+// The text, and what is left of it after `jsondecode`, `trimspace`, `indent`, `yamlencode` or `split`.
+void SecretCopies::add_parts(const Str& secret, const std::string& where) {
+  const std::string_view text = secret;
+  if (!is_telling(text)) return;
+  insert(secret, where);
+  if (text.starts_with('{') || text.starts_with('['))
+    if (Result<Value> json = decode_json(text); json.ok())
+      for_each_text(*json, [&](const Str& part) { add_parts(part, where); });
+  if (text.find_first_of(kLayout) == std::string_view::npos) return;
+  if (const std::string dense = without_layout(text); is_telling(dense)) {
     ignore_layout_ = true;
-    insert(std::move(dense), where);
+    insert(Str(dense), where);
   }
   for (size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
     end = std::min(text.find_first_of("\r\n", begin), text.size());
     const std::string_view line = trim(text.substr(begin, end - begin));
-    if (is_telling_line(line)) insert(std::string(line), where);
+    if (is_telling_line(line)) insert(Str(line), where);
   }
 }
 
-void SecretCopies::insert(std::string text, const std::string& where) {
-  const auto [entry, is_new] = texts_.try_emplace(std::move(text), where);
-  const std::string_view kept = entry->first;
-  const bool is_word = kept.size() < kShortestCopy;
-  if (is_new) (is_word ? words_ : starts_).emplace(kept.substr(0, is_word ? kShortestWord : kShortestCopy), &*entry);
+void SecretCopies::insert(const Str& text, const std::string& where) {
+  Secret secret{policy_.ignores_case ? Str(llvm::StringRef(text.view()).lower()) : text, where};
+  if (texts_.contains(secret.text.view())) return;
+  const uint64_t start = start_of(secret.text, text.size() < kLongStart ? kShortestWord : kLongStart);
+  texts_.insert(starts_.emplace(start, std::move(secret))->second.text.view());
+  shortest_ = std::min(shortest_, text.size());
 }
 
 const std::string* SecretCopies::find(std::string_view text) const {
-  const size_t shortest = words_.empty() ? kShortestCopy : kShortestWord;
+  if (text.size() < shortest_) return nullptr;
+  if (policy_.ignores_case) return secret_in(llvm::StringRef(text).lower());
   const std::string* found = nullptr;
-  if (!empty() && text.size() >= shortest)
-    for_each_reading(text, shortest, [&](const Reading& reading) {
-      if (found == nullptr) found = secret_in(reading.text);
-    });
+  for_each_reading(text, std::max(shortest_, kShortestWord), [&](const Reading& reading) {
+    if (found == nullptr) found = secret_in(reading.text);
+    if (found == nullptr && ignore_layout_ && reading.text.find_first_of(kLayout) != std::string::npos)
+      found = secret_in(without_layout(reading.text));
+  });
   return found;
 }
 
 const std::string* SecretCopies::secret_in(std::string_view text) const {
-  const std::string* found = exact_secret_in(text);
-  if (found != nullptr || !ignore_layout_ || text.find_first_of(kLayout) == std::string_view::npos) return found;
-  return exact_secret_in(without_layout(text));
+  for (size_t at = 0; at + shortest_ <= text.size(); ++at)
+    for (const size_t length : {kLongStart, kShortestWord}) {
+      if (length < kLongStart && shortest_ >= kLongStart) continue;
+      for (auto [one, end] = starts_.equal_range(start_of(text.substr(at), length)); one != end; ++one)
+        if (const std::string_view secret = one->second.text;
+            text.substr(at).starts_with(secret) &&
+            (secret.size() >= policy_.inside || secret == text ||
+             (secret.size() >= kShortestWord && stands_alone(text, at, secret.size()))))
+          return &one->second.where;
+    }
+  return nullptr;
 }
 
-const std::string* SecretCopies::exact_secret_in(std::string_view text) const {
-  for (size_t i = 0; i + kShortestWord <= text.size(); ++i) {
-    auto [first, last] = starts_.equal_range(text.substr(i, kShortestCopy));
-    for (; first != last; ++first)
-      if (text.substr(i).starts_with(first->second->first)) return &first->second->second;
-    auto [word, end] = words_.equal_range(text.substr(i, kShortestWord));
-    for (; word != end; ++word) {
-      const std::string& secret = word->second->first;
-      if (text.substr(i).starts_with(secret) && stands_alone(text, i, secret.size())) return &word->second->second;
-    }
-  }
-  return nullptr;
+Value SecretCopies::withhold(const Value& value, bool& found) const {
+  const auto has_secret = [&](std::string_view text) {
+    const bool has = is_in(text);
+    found |= has;
+    return has;
+  };
+  return value.transform([&](std::span<const PathStep> /*path*/, const Value& part) {
+    if (part.kind() == ValueKind::String && has_secret(part.as_string()))
+      return Value::string("").with_marks(part.marks());
+    if (!part.is_keyed() || std::ranges::none_of(part.keys().all(), has_secret)) return part;
+    // The names of an object's attributes are in its type too.
+    return part.kind() == ValueKind::Map ? Value::null(part.type()) : Value();
+  });
+}
+
+std::string with_replaced(std::string_view text, std::string_view part, std::string_view replacement) {
+  llvm::SmallVector<llvm::StringRef> rest;
+  llvm::StringRef(text).split(rest, part);
+  return llvm::join(rest, replacement);
 }
 
 }  // namespace pravo::runtime

@@ -1,36 +1,50 @@
 // Finds whole secrets in values that carry no marks (docs/reference/secrets.md#find-stored-secrets).
 #pragma once
 
+#include <span>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 
 #include "ir/value/value.h"
+#include "runtime/redact/thresholds.h"
 
 namespace pravo::runtime {
 
 class SecretCopies {
  public:
   SecretCopies() = default;
+  explicit SecretCopies(CopyPolicy policy, std::span<const Str> secrets = {});
   SecretCopies(SecretCopies&&) = default;
 
-  // Adds the strings and long numbers of a value, also those inside JSON.
+  // Adds the strings and numbers of a value.
   void add(const Value& value, const std::string& where = {});
-  bool empty() const { return texts_.empty(); }
+  bool empty() const { return starts_.empty(); }
   // The `where` of a secret that the text holds, encoded or not; null if it holds none.
   const std::string* find(std::string_view text) const;
+  bool is_in(std::string_view text) const { return find(text) != nullptr; }
+  // Empties each string that holds a secret, and drops a map or object with such a key. Sets `found` if it does.
+  Value withhold(const Value& value, bool& found) const;
 
  private:
-  void add_parts(std::string_view text, const std::string& where);
-  void insert(std::string text, const std::string& where);
-  const std::string* secret_in(std::string_view text) const;
-  const std::string* exact_secret_in(std::string_view text) const;
+  // It shares the buffer of its value, which may be overwritten when it is freed.
+  struct Secret {
+    Str text;
+    std::string where;
+  };
 
-  std::unordered_map<std::string, std::string> texts_;
+  void add_parts(const Str& text, const std::string& where);
+  void insert(const Str& text, const std::string& where);
+  const std::string* secret_in(std::string_view text) const;
+
+  CopyPolicy policy_ = kAnyObject;
   // By their first bytes, so that the time of a search does not grow with the number of secrets.
-  using ByStart = std::unordered_multimap<std::string_view, const std::pair<const std::string, std::string>*>;
-  ByStart starts_;
-  ByStart words_;               // the short ones
+  std::unordered_multimap<uint64_t, Secret> starts_;
+  std::unordered_set<std::string_view> texts_;  // of these
+  size_t shortest_ = SIZE_MAX;
   bool ignore_layout_ = false;  // some secret has white space
 };
+
+std::string with_replaced(std::string_view text, std::string_view part, std::string_view replacement);
 
 }  // namespace pravo::runtime

@@ -43,7 +43,6 @@ void replace_hidden(std::string& text, const std::vector<bool>& hidden, std::str
 }  // namespace
 
 std::vector<Str> secret_texts(std::span<const Value> values) {
-  constexpr size_t kShortest = 3;
   std::vector<Str> out;
   for (const Value& value : values) {
     if (!any(value.deep_marks())) continue;
@@ -53,24 +52,24 @@ std::vector<Str> secret_texts(std::span<const Value> values) {
       todo.pop_back();
       marked |= any(part->marks());
       if (!marked && !any(part->deep_marks())) continue;
-      if (part->kind() == ValueKind::String && marked && part->as_string().size() >= kShortest)
+      if (part->kind() == ValueKind::String && marked && part->as_string().size() >= kShortestSecret)
         out.push_back(part->as_str());
       if (part->kind() == ValueKind::Number && marked) {
         Str text(part->as_number().to_string());
         text.wipe_on_free();
-        if (text.size() >= kShortest) out.push_back(std::move(text));
+        if (text.size() >= kShortestSecret) out.push_back(std::move(text));
       }
       if (!part->is_compound()) continue;
       for (const Value& element : part->elements()) todo.emplace_back(&element, marked);
       if (marked && part->is_keyed())
         for (const Str& key : part->keys().all())
-          if (key.size() >= kShortest && !is_common_word(key)) out.push_back(key);
+          if (key.size() >= kShortestSecret && !is_common_word(key)) out.push_back(key);
     }
   }
   return out;
 }
 
-SecretFilter::SecretFilter(std::span<const Str> secrets) : SecretFilter(Sizes()) { add(secrets); }
+SecretFilter::SecretFilter(std::span<const Str> secrets) : SecretFilter(kOwnCall) { add(secrets); }
 
 SecretFilter::~SecretFilter() { overwrite(table_); }
 

@@ -10,6 +10,7 @@
 
 #include "ir/value/value.h"
 #include "runtime/redact/public_words.h"
+#include "runtime/redact/thresholds.h"
 
 namespace pravo::runtime {
 
@@ -22,11 +23,7 @@ std::vector<Str> secret_texts(std::span<const Value> values);
 // (runtime/redact/public_words.h).
 class SecretFilter {
  public:
-  struct Sizes {
-    size_t whole = 3;  // shorter secrets are left where they are
-    size_t piece = 5;  // at most 7
-  };
-  explicit SecretFilter(Sizes sizes) : sizes_(sizes) {}
+  explicit SecretFilter(FragmentPolicy sizes) : sizes_(sizes) {}
   explicit SecretFilter(std::span<const Str> secrets);
   SecretFilter(const SecretFilter&) = delete;
   SecretFilter& operator=(const SecretFilter&) = delete;
@@ -48,7 +45,7 @@ class SecretFilter {
   void find(std::string_view text, std::span<const Str> readable, Flags& hidden) const;
   std::vector<SecretMatch> matches(std::string_view text) const;
 
-  Sizes sizes_;
+  FragmentPolicy sizes_;
   std::vector<uint64_t> table_;  // of pieces, each its bytes and their number, by a hash; 0: nothing
   size_t count_ = 0;
   uint32_t lengths_ = 0;  // of pieces, a bit each

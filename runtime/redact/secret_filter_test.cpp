@@ -7,7 +7,7 @@ using namespace pravo::runtime;
 
 namespace {
 
-std::string filtered(std::string text, std::vector<std::string_view> secrets, SecretFilter::Sizes sizes = {}) {
+std::string filtered(std::string text, std::vector<std::string_view> secrets, FragmentPolicy sizes = {}) {
   std::vector<Str> texts;
   for (std::string_view secret : secrets) texts.emplace_back(secret);
   SecretFilter filter(sizes);

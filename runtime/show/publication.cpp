@@ -325,7 +325,7 @@ void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags) {
   SecretFlow of_saved_plan;
   of_saved_plan.secrets.insert(plan.review.unmarked_secrets.begin(), plan.review.unmarked_secrets.end());
   const SecretFlow& flow = plan.declared_flow ? *plan.declared_flow : of_saved_plan;
-  const std::vector<Str> secrets(flow.secrets.begin(), flow.secrets.end());
+  const SecretCopies secrets(kRepeated, std::vector<Str>(flow.secrets.begin(), flow.secrets.end()));
   const MessageRedactor redactor(flow, {});
   Diagnostics out;
   for (const Diagnostic& d : diags.all()) {
@@ -333,9 +333,9 @@ void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags) {
     for (const DiagnosticNote& note : d.notes) text += '\n' + note.message;
     for (const TraceStep& step : d.trace) text += '\n' + step.message;
     // An error may quote only the start of a value. A warning has advice, which a chance match would spoil.
-    Diagnostic shown = d.severity == Severity::Error || repeats_secret(text, secrets) ? redactor.shown(d) : d;
+    Diagnostic shown = d.severity == Severity::Error || secrets.is_in(text) ? redactor.shown(d) : d;
     shown.address = d.address;
-    if (!repeats_secret(d.help, secrets)) shown.help = d.help;
+    if (!secrets.is_in(d.help)) shown.help = d.help;
     out.add(std::move(shown));
   }
   diags = std::move(out);
@@ -358,8 +358,7 @@ std::string without_keys(std::string text, const std::vector<std::string>& keys)
     const std::pair<std::string, std::string_view> forms[] = {
         {step, R"(["..."])"}, {'.' + step.substr(1, step.size() - 2), R"(."...")"}, {'.' + key, R"(."...")"}};
     for (const auto& [form, shown] : std::span(forms).first(passes::is_identifier_text(key) ? 2 : 3))
-      for (size_t at = text.find(form); at != std::string::npos; at = text.find(form, at + shown.size()))
-        text.replace(at, form.size(), shown);
+      text = with_replaced(text, form, shown);
   }
   return text;
 }

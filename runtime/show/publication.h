@@ -19,7 +19,7 @@ class MessageRedactor {
  private:
   const SecretFlow& flow_;
   std::vector<std::string> keys_;
-  SecretFilter filter_{SecretFilter::Sizes{.whole = 4, .piece = 7}};
+  SecretFilter filter_{kUncertain};
 };
 
 enum class View : uint8_t {

@@ -101,20 +101,14 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
       change_(std::move(change)),
       has_secrets_(any(change_.config.deep_marks() | change_.record.deep_marks())) {
   add_unmarked_texts(change_.config, configured_);
-  for (const Str& text : change_.received) add_own_secret(text);
+  for (const Str& text : change_.received) own_.add(Value::string(text));
   if (!change_.is_drift && !change_.before.is_null()) add_unmarked_texts(change_.after, kept_);
   for (const Value* side : {&change_.before, &change_.after})
     for (size_t i = 0; any(side->deep_marks()) && side->is_keyed() && i < side->length(); ++i)
       if (any(side->element(i).deep_marks()) && !passes::is_plain_parameter(change_.type, *side, side->key(i))) {
         const Value secret = without_schema_names(side->element(i), type_of_element(change_.schema_type, *side, i));
-        for (const Str& text : secret_texts({&secret, 1})) add_own_secret(text);
+        for (const Str& text : secret_texts({&secret, 1})) own_.add(Value::string(text));
       }
-}
-
-void ValueRedactor::add_own_secret(std::string_view text) {
-  constexpr size_t kShortestCopy = 8;
-  own_.add(Value::string(text));
-  if (text.size() < kShortestCopy) short_.emplace(text);
 }
 
 std::pair<Value, Value> ValueRedactor::redact() {
@@ -173,7 +167,7 @@ Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
   const std::string_view name = object.key(index).view();
   place.suspicion = name == "value" ? passes::suspicion_of_element(object, index, passes::Suspicion::None)
                                     : passes::suspicion_of_attribute(change_.type, change_.label, name);
-  if ((has_secrets_ || !own_.empty() || !short_.empty()) && is_digest_attribute(name, object.element(index)) &&
+  if ((has_secrets_ || !own_.empty()) && is_digest_attribute(name, object.element(index)) &&
       !configured_.contains(scalar_text(object.element(index))))
     place.suspicion = passes::Suspicion::Token;
   const SchemaAttribute* schema = change_.unchanged == nullptr ? nullptr : change_.unchanged->attribute(name);
@@ -228,13 +222,7 @@ bool ValueRedactor::holds_secret(std::string_view text) const {
 }
 
 bool ValueRedactor::is_copy(std::string_view text) const {
-  const auto is_part = [&](const std::string& secret) {
-    constexpr size_t kShortestPart = 5;
-    constexpr size_t kShortestWhole = 3;
-    return secret.size() >= kShortestPart ? text.find(secret) != std::string_view::npos
-                                          : secret.size() >= kShortestWhole && text == secret;
-  };
-  if (outlines_.contains(text) || holds_secret(text) || std::ranges::any_of(short_, is_part)) return true;
+  if (outlines_.contains(text) || holds_secret(text)) return true;
   const bool is_unrecorded = change_.record.is_null() && !change_.before.is_null();
   return is_unrecorded && (secrets_.flow.secrets.contains(text) || secrets_.copies.find(text) != nullptr);
 }
@@ -334,7 +322,7 @@ std::optional<Value> ValueRedactor::document(const std::string& text, Place plac
 std::string ValueRedactor::placeholder(std::string_view secret, const Place& place) {
   if (is_recording_) return std::string(kWithheldText);
   const auto [entry, is_new] = numbers_.try_emplace(std::string(secret), numbers_.size() + 1);
-  if (is_new && !place.given.empty()) add_own_secret(secret);
+  if (is_new && !place.given.empty()) own_.add(Value::string(secret));
   if (place.is_old && !place.given.empty() && !change_.record.is_null()) old_secrets_.emplace(secret);
   return fmt::format("(withheld {})", entry->second);
 }

@@ -61,7 +61,6 @@ class ValueRedactor {
     bool was_public = false;  // by the record, but the configuration now has a secret here
   };
 
-  void add_own_secret(std::string_view text);
   Place at_key(const Place& outer, std::string_view key) const;
   Place at_attribute(std::string_view name, bool is_old) const;
   Value object(const Value& value, bool is_old);
@@ -84,12 +83,11 @@ class ValueRedactor {
   bool has_secrets_;
   const bool guesses_ = secrets_.flow.has_guesses;
   bool is_recording_ = false;
-  bool is_vouched_ = false;  // for the current attribute
-  TextSet configured_;       // the texts that the configuration gives without a mark
-  TextSet beside_;           // those of the current attribute, and those of its record
-  TextSet kept_;             // the texts of the new side
-  SecretCopies own_;         // the secrets that this object has got
-  TextSet short_;            // those that are too short for SecretCopies
+  bool is_vouched_ = false;       // for the current attribute
+  TextSet configured_;            // the texts that the configuration gives without a mark
+  TextSet beside_;                // those of the current attribute, and those of its record
+  TextSet kept_;                  // the texts of the new side
+  SecretCopies own_{kOwnObject};  // the secrets that this object has got
   TextSet old_secrets_;
   std::map<std::string, std::string, std::less<>> outlines_;  // of the texts that were withheld in a secret place
   std::map<std::string, size_t> numbers_;

@@ -36,7 +36,7 @@ class Transport {
   Web web_;
   std::atomic<int64_t> clock_offset_{0};  // seconds by which the servers are ahead
   mutable std::mutex mutex_;
-  runtime::SecretFilter secrets_{runtime::SecretFilter::Sizes{.whole = 3, .piece = 7}};
+  runtime::SecretFilter secrets_{runtime::kCredentials};
 };
 
 }  // namespace pravo::remote::aws

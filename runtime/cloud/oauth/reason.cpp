@@ -33,7 +33,7 @@ std::string quotable_reason(std::string text, const WebRequest& request) {
   constexpr size_t kLongest = 1000;
   text.resize(std::min(text.find_first_of("\r\n"), text.size()));
   if (text.size() > kLongest || text.find('{') != std::string::npos || text.starts_with('<')) return "";
-  runtime::SecretFilter secrets(runtime::SecretFilter::Sizes{.whole = 3, .piece = 7});
+  runtime::SecretFilter secrets(runtime::kCredentials);
   secrets.add(request_secrets(request));
   secrets.hide(text, "***");
   return runtime::visible_line(text);

@@ -56,7 +56,7 @@ void Reporter::add_provider_secrets(const std::string& provider, const SchemaBlo
 void Reporter::add_unmarked(const Value& secret) {
   const Value marked = secret.with_marks(MarkSet::Sensitive);
   secrets_.add(marked);
-  for (Str& text : secret_texts({&marked, 1})) unmarked_.push_back(std::move(text));
+  for (const Str& text : secret_texts({&marked, 1})) unmarked_.add(Value::string(text));
 }
 
 bool Reporter::report(const provider::Messages& messages, const ModuleBody& body, InstId config, SourceRange fallback,
@@ -101,16 +101,15 @@ std::vector<Str> Reporter::readable_in_call(const Value& config, std::span<const
   std::vector<Str> texts = provider_texts_;
   add_readable_texts(config, texts);
   // Where the password equals the user name, a message may quote the text as either.
-  std::erase_if(texts, [&](const Str& text) {
-    return std::ranges::find(hidden, text) != hidden.end() || repeats_secret(text, unmarked_);
-  });
+  std::erase_if(
+      texts, [&](const Str& text) { return std::ranges::find(hidden, text) != hidden.end() || unmarked_.is_in(text); });
   return texts;
 }
 
 void Reporter::add_provisioner(const InstanceAddress& address, const Value& config) {
   std::vector<Str> texts;
   add_readable_texts(config, texts);
-  std::erase_if(texts, [&](const Str& text) { return repeats_secret(text, unmarked_); });
+  std::erase_if(texts, [&](const Str& text) { return unmarked_.is_in(text); });
   llvm::SmallVector<llvm::StringRef> words;
   for (const Str& text : texts) llvm::SplitString(text.view(), words, " \t\r\n\"';");
   std::vector<Str>& readable = provisioner_texts_[address.to_string()] = texts;
@@ -148,14 +147,14 @@ std::string Reporter::recorded_id(const InstanceObject& object, const SchemaBloc
 
 void Reporter::started(const InstanceAddress& address, std::string_view deposed, Observer::Operation operation,
                        std::string_view id) const {
-  if (repeats_secret(id, unmarked_)) id = {};
+  if (unmarked_.is_in(id)) id = {};
   if (context_.observer != nullptr) context_.observer->started({address, deposed, operation, id, {}});
 }
 
 void Reporter::ended(const InstanceAddress& address, std::string_view deposed, Observer::Operation operation,
                      std::string_view id, std::chrono::steady_clock::time_point since, bool good) const {
   if (context_.observer == nullptr) return;
-  if (repeats_secret(id, unmarked_)) id = {};
+  if (unmarked_.is_in(id)) id = {};
   Observer::Event event{address, deposed, operation, id, std::chrono::steady_clock::now() - since};
   if (good)
     context_.observer->completed(event);

@@ -11,6 +11,7 @@
 #include "runtime/exec/core/state_effects.h"
 #include "runtime/redact/echo_guard.h"
 #include "runtime/redact/known_secrets.h"
+#include "runtime/redact/secret_copies.h"
 
 namespace pravo::runtime {
 
@@ -59,7 +60,7 @@ class Reporter {
   KnownSecrets secrets_;
   std::vector<Str> provider_secrets_;
   std::vector<Str> provider_texts_;
-  std::vector<Str> unmarked_;
+  SecretCopies unmarked_{kRepeated};
   std::map<std::string, std::vector<Str>> provisioner_texts_;  // by address
   std::map<std::string, std::vector<Str>> credentials_;        // by provider: what none of its results may hold
   std::map<std::string, std::vector<Str>> published_;          // by provider: the public texts of its configurations

@@ -6,7 +6,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "runtime/redact/echo_guard.h"
-#include "runtime/redact/withhold.h"
+#include "runtime/redact/secret_copies.h"
 
 namespace pravo::runtime {
 
@@ -25,7 +25,7 @@ bool reads_withheld(const Value& value, std::span<const std::optional<std::strin
 bool has_encoded_placeholder(const Value& value) {
   if (value.is_compound()) return std::ranges::any_of(value.elements(), has_encoded_placeholder);
   const Str placeholder(kWithheld);
-  return value.kind() == ValueKind::String && holds_secret(value.as_string(), {&placeholder, 1});
+  return value.kind() == ValueKind::String && SecretCopies(kVerbatim, {&placeholder, 1}).is_in(value.as_string());
 }
 
 }  // namespace

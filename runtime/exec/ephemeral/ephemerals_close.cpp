@@ -74,7 +74,7 @@ bool Ephemerals::report(const Opening& opening, provider::Messages messages, std
   if (messages.empty()) return false;
   const Instance& e = instances_[opening.instance];
   const std::string where = address(e).to_string();
-  SecretFilter notes(SecretFilter::Sizes{.whole = 4, .piece = 7});
+  SecretFilter notes(kUncertain);
   notes.add(texts_of_notes(leases_.private_data(*opening.lease)));
   for (provider::Message& message : messages) {
     if (!message.own_summary) notes.hide(message.summary, "(hidden)");

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "runtime/plan/secret_flow.h"
+#include "runtime/redact/secret_copies.h"
 
 namespace pravo::runtime {
 
@@ -25,7 +26,8 @@ Switch switch_from(std::span<const Str> values, const Value& before, const Value
   const std::string text = scalar_text(before);
   if (std::ranges::count(values, text, &Str::view) > 0) return Switch::InPlace;
   const auto is_part = [&](const Str& value) { return text.find(value.view()) != std::string::npos; };
-  Switch out = std::ranges::any_of(values, is_part) || repeats_secret(text, values) ? Switch::InDocument : Switch::None;
+  Switch out = std::ranges::any_of(values, is_part) || SecretCopies(kRepeated, values).is_in(text) ? Switch::InDocument
+                                                                                                   : Switch::None;
   const bool has_keys = after.kind() == before.kind() && after.is_keyed();
   for (size_t i = 0; before.is_compound() && i < before.length(); ++i) {
     if (!has_keys)

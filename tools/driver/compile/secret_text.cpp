@@ -9,6 +9,7 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/query/find_secrets.h"
 #include "ir/base/secret_shapes.h"
+#include "runtime/redact/secret_copies.h"
 #include "runtime/redact/secret_filter.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/compile/excerpt_masks.h"
@@ -16,15 +17,6 @@
 namespace pravo::driver {
 
 namespace {
-
-// Shorter texts are words like any other, and nobody's secret.
-constexpr size_t kShortestQuoted = 6;
-
-void hide_text(std::string_view text, std::string& message) {
-  if (text.size() < kShortestQuoted) return;
-  for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3))
-    message.replace(at, text.size(), "...");
-}
 
 // A literal gets a mark only where it gets a name. The source tells its shape if the message has only its start.
 void hide_unnamed_literals(std::string_view source, std::string& message) {
@@ -108,7 +100,7 @@ void SecretText::hide(FileId file, std::string& message) {
   const auto is_name = [](char c) { return llvm::isAlnum(c) || c == '_' || c == '-'; };
   for (const SourceRange& secret : secrets(file)) {
     const std::string_view text = sources_.text(secret);
-    if (text.size() < kShortestQuoted) continue;
+    if (text.size() < runtime::kLiteral.inside) continue;
     for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3)) {
       if (llvm::StringRef(message).take_front(at).count('"') % 2 == 0 && is_ordinary_word(secret)) continue;
       size_t begin = at;
@@ -133,7 +125,9 @@ Diagnostic SecretText::shown(Diagnostic d) {
   const auto holds_range = [&](const SourceRange& secret) {
     return secret.begin <= d.range.begin && d.range.end <= secret.end;
   };
-  if (std::ranges::any_of(secrets(file), holds_range)) hide_text(sources_.text(d.range), d.message);
+  if (const std::string_view token = sources_.text(d.range);
+      token.size() >= runtime::kLiteral.inside && std::ranges::any_of(secrets(file), holds_range))
+    d.message = runtime::with_replaced(d.message, token, "...");
   hide(file, d.message);
   hide_unnamed_literals(sources_.text(d.range), d.message);
   hide(file, d.help);

@@ -34,7 +34,6 @@ class RunListener : public runtime::Observer {
   virtual void planned(const runtime::Plan& /*plan*/) {}
   // The errors that stopped the plan are reported next.
   virtual void partly_planned(const runtime::Plan& /*plan*/) {}
-  // When ephemeral resources will be open.
   virtual void policy_satisfied(std::string_view /*name*/) {}
   virtual void saved(std::string_view /*plan_file*/) {}
   // Before the apply of a new plan, and of a saved one.

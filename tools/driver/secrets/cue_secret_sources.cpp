@@ -1,7 +1,5 @@
 #include "tools/driver/secrets/cue_secret_sources.h"
 
-#include <llvm/ADT/STLExtras.h>
-
 #include "frontend/cue/eval/export.h"
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/pending.h"
@@ -85,10 +83,10 @@ passes::Suspicion CueSecretSources::suspicion_of_origin(cue::Vertex& vertex, con
   return passes::names_context(name) ? passes::Suspicion::None : passes::suspicion_of(name, of_path);
 }
 
-bool CueSecretSources::is_in(llvm::StringRef label) const {
-  constexpr size_t kShortest = 6;
-  return llvm::any_of(
-      texts_, [&](const std::string& text) { return text.size() >= kShortest && label.contains_insensitive(text); });
+bool CueSecretSources::is_in(std::string_view label) {
+  if (std::exchange(copied_, texts_.size()) != texts_.size())
+    for (const std::string& text : texts_) copies_.add(Value::string(text));
+  return copies_.is_in(label);
 }
 
 }  // namespace pravo::driver

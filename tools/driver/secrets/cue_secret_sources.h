@@ -6,6 +6,7 @@
 #include <string>
 
 #include "passes/analysis/secret_classifier.h"
+#include "runtime/redact/secret_copies.h"
 #include "tools/driver/secrets/cue_evaluation.h"
 
 namespace pravo::driver {
@@ -22,7 +23,7 @@ class CueSecretSources {
   // Whether `public_names` has the label of the vertex, or one above it.
   bool is_plain(cue::Vertex& vertex) const { return is_listed(vertex, model_.secret_names.plain); }
   // Whether a known text is a part of `label`.
-  bool is_in(llvm::StringRef label) const;
+  bool is_in(std::string_view label);
 
  private:
   bool is_listed(const cue::Vertex& vertex, const std::set<std::string, std::less<>>& names) const;
@@ -33,6 +34,8 @@ class CueSecretSources {
   CueEvaluation& model_;
   cue::Context& cx_;
   const CueSecretTexts& texts_;
+  runtime::SecretCopies copies_{runtime::kLiteral};
+  size_t copied_ = 0;                                                // of `texts_`, which grow
   std::map<std::pair<FileId, uint32_t>, passes::Suspicion> embeds_;  // by the start of the attribute
 };
 

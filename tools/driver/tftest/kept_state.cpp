@@ -10,7 +10,6 @@
 #include "ir/diagnostics/testing.h"
 #include "runtime/backend/local/local_backend.h"
 #include "runtime/plan/value_text.h"
-#include "runtime/redact/withhold.h"
 
 namespace pravo::driver {
 
@@ -195,7 +194,7 @@ State KeptState::storable(const State& state) {
     for (size_t i = 0; i < object.value->length(); ++i)
       attributes.push_back(object.value->key(i).view() == "id"
                                ? object.value->element(i)
-                               : runtime::withhold(object.value->element(i), secrets_, has_withheld_));
+                               : secrets_.withhold(object.value->element(i), has_withheld_));
     object.value = Value::object(object.value->keys(), std::move(attributes)).with_marks(object.value->marks());
   };
   out.for_each([&](runtime::StateResource& resource) {
@@ -204,8 +203,7 @@ State KeptState::storable(const State& state) {
       for (auto& deposed : instance.deposed) clean(deposed.second);
     }
   });
-  for (auto& output : out.outputs)
-    output.second.value = runtime::withhold(output.second.value, secrets_, has_withheld_);
+  for (auto& output : out.outputs) output.second.value = secrets_.withhold(output.second.value, has_withheld_);
   // Their messages may quote a variable, and a clean-up does not need them.
   out.checks.clear();
   return out;
@@ -215,7 +213,7 @@ bool KeptState::write(const StateOrigin& origin, const State& state, runtime::St
                       Diagnostics& diags) {
   runtime::StateManager origin_file(backend(kKeptOriginName));
   StateOrigin cleaned = origin;
-  for (auto& outputs : cleaned.outputs) outputs.second = runtime::withhold(outputs.second, secrets_, has_withheld_);
+  for (auto& outputs : cleaned.outputs) outputs.second = secrets_.withhold(outputs.second, has_withheld_);
   State described = origin_as_state(cleaned);
   if (!origin_file.read(diags) || !origin_file.write(described, schemas, true, diags)) return false;
   // Warnings of objects that may exist are for the clean-up.

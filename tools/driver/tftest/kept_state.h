@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "runtime/backend/state_manager.h"
+#include "runtime/redact/secret_copies.h"
 #include "tools/driver/tftest/suite_context.h"
 
 namespace pravo::driver {
@@ -38,7 +39,9 @@ class KeptState {
   // Its `file` is empty if none was written.
   std::optional<StateOrigin> read_origin(Diagnostics& diags);
   // Later writes leave these texts out.
-  void withhold(std::vector<Str> secrets) { secrets_ = std::move(secrets); }
+  void withhold(std::span<const Str> secrets) {
+    for (const Str& secret : secrets) secrets_.add(Value::string(secret));
+  }
   bool has_withheld() const { return has_withheld_; }
   // What may be written of a state.
   runtime::State storable(const runtime::State& state);
@@ -55,7 +58,7 @@ class KeptState {
   const std::string directory_;
   runtime::StateManager manager_;
   uint64_t serial_ = 0;
-  std::vector<Str> secrets_;
+  runtime::SecretCopies secrets_{runtime::kVerbatim};
   bool has_withheld_ = false;
 };
 

@@ -1,7 +1,5 @@
 #include "runtime/exec/plan/secrets/provider_results.h"
 
-#include <llvm/ADT/StringExtras.h>
-
 #include "ir/base/encoding.h"
 #include "ir/value/with_elements.h"
 #include "runtime/show/diff.h"
@@ -29,7 +27,6 @@ class ResultMarker {
       if (!any(part.marks())) given_.insert(scalar_text(part));
       return !any(part.marks());
     });
-    for (const Str& secret : secrets_) copies_.add(Value::string(secret));
   }
 
   // With `ignore_changes`, an object keeps an earlier secret.
@@ -78,7 +75,7 @@ class ResultMarker {
   bool repeats(const Value& part, const std::string& text) {
     constexpr size_t kLongerThanDigest = 128;  // such base64 may be compressed
     if (any(part.deep_marks()) || (text.size() > kLongerThanDigest && decode_base64(text))) return true;
-    if (!kept_.contains(text) && copies_.find(text) == nullptr && !repeats_secret(text, secrets_)) return false;
+    if (!kept_.contains(text) && !copies_.is_in(text)) return false;
     recorder_.add_repetition(text, secrets_);
     return true;
   }
@@ -90,18 +87,12 @@ class ResultMarker {
     if (secret == nullptr) return false;
     std::string rest = text;
     for (const std::string& given : given_)
-      if (recorder_.declared_in(given) != nullptr) rest = without_text(rest, given);
+      if (recorder_.declared_in(given) != nullptr) rest = with_replaced(rest, given, " ");
     secret = recorder_.declared_in(rest);
     if (secret == nullptr) return false;
-    if (const Str only(*secret); recorder_.declared_in(without_text(rest, only)) == nullptr)
+    if (const Str only(*secret); recorder_.declared_in(with_replaced(rest, only, " ")) == nullptr)
       recorder_.add_repetition(text, {&only, 1});
     return true;
-  }
-
-  static std::string without_text(llvm::StringRef text, std::string_view part) {
-    llvm::SmallVector<llvm::StringRef> rest;
-    text.split(rest, part);
-    return llvm::join(rest, " ");
   }
 
   SecretRecorder& recorder_;
@@ -110,7 +101,7 @@ class ResultMarker {
   bool is_data_;
   const Value& config_;
   std::vector<Str> secrets_;
-  SecretCopies copies_;
+  SecretCopies copies_{kOwnObject, secrets_};
   TextSet kept_;
   TextSet given_;  // the unmarked texts of the configuration
 };

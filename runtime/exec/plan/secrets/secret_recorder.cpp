@@ -146,16 +146,14 @@ std::vector<Str> SecretRecorder::secrets_in(const Value& value) const {
 }
 
 void SecretRecorder::add_repetition(const std::string& text, std::span<const Str> secrets) {
-  constexpr size_t kShortest = 8;  // the gaps would give away a shorter one that is also part of a public word
   if (flow_.secrets.contains(text)) return;
   std::string outline = text;
   for (const Str& secret : secrets) {
-    if (secret.size() < kShortest || text.find(secret.view()) == std::string::npos) return;
-    llvm::SmallVector<llvm::StringRef> rest;
-    llvm::StringRef(outline).split(rest, secret.view());
-    outline = llvm::join(rest, scalar_text(masked(Value::string(secret), true)));
+    // The gaps would give away a short one that is also part of a public word.
+    if (secret.size() < kVerbatim.inside || text.find(secret.view()) == std::string::npos) return;
+    outline = with_replaced(outline, secret, scalar_text(masked(Value::string(secret), true)));
   }
-  if (outline != text && !repeats_secret(outline, secrets)) add_outline(text, outline);
+  if (outline != text && !SecretCopies(kVerbatim, secrets).is_in(outline)) add_outline(text, outline);
 }
 
 void SecretRecorder::record(const Value& value, bool is_marked) {

@@ -219,7 +219,7 @@ class WriteOnly(Incremental):
                                     "secret_wo = ephemeral.tls_private_key.k.private_key_pem")
 
         self.converge(text(1))
-        self.assertNotIn("Opening", self.out("plan", "-incremental"))
+        self.assertNotIn("ephemeral_op_start", self.out("plan", "-incremental", "-json"))
         self.write(text(2))
         planned = self.out("plan", "-incremental", "-out=saved", "-json")
         self.assertIn("ephemeral_op_start", planned)
