@@ -31,9 +31,8 @@ struct SecretFlow {
   std::map<std::string, Value> configs;
   std::map<std::string, std::vector<Str>> received;  // by address, the secrets in those arguments
   TextSet provisioners;                              // "ADDRESS INSTRUCTION" of those whose configuration has a secret
-  TextSet guesses;        // the names of the variables, keys and files that were taken for secrets and reach a change
-  bool is_traced = true;  // false for a plan of an earlier release, in which only copies can be sought
-  Diagnostics failures;   // of expressions, worded without the secrets
+  TextSet guesses;       // the names of the variables, keys and files that were taken for secrets and reach a change
+  Diagnostics failures;  // of expressions, worded without the secrets
 };
 
 // Of a string or a number; empty for other values.

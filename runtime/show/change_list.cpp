@@ -73,23 +73,24 @@ bool is_secret_id(const InstanceChange& change) {
   return std::ranges::count(secret_texts({&change.before, 1}), change.import.id, &Str::view) > 0;
 }
 
-std::vector<std::string> change_reasons(const Plan& plan, const InstanceChange& change, ReasonDetail detail) {
+std::vector<std::string> change_reasons(const PublishedPlan& plan, const InstanceChange& change, ReasonDetail detail) {
   std::vector<std::string> reasons;
   std::string reason = reason_sentence(change);
   if (change.action == Action::Forget) reason = "removed from the state, but not destroyed";
   if (reason.empty() && change.action == Action::Delete)
-    reason = plan.mode == PlanMode::Destroy ? "as requested with -destroy" : "it is no longer configured";
+    reason = plan.whole().mode == PlanMode::Destroy ? "as requested with -destroy" : "it is no longer configured";
   const bool forced = is_replace(change.action) && (reason.empty() || !change.replace_paths.empty());
   if (!reason.empty()) reasons.push_back(std::move(reason));
-  if (detail == ReasonDetail::Full && forced) reasons.push_back(replacement_reason(change));
+  if (detail == ReasonDetail::Full && forced) reasons.push_back(replacement_reason(plan.shown(change)));
   if (detail == ReasonDetail::Full && !change.cause.empty()) reasons.push_back("cause: " + change.cause);
   if (change.action == Action::CreateThenDelete) reasons.emplace_back("the replacement is created first");
   if (change.keeps_deposed) reasons.emplace_back(kKeepsDeposed);
   if (change.action == Action::ForgetThenCreate)
     reasons.emplace_back("the old object is removed from the state, but not destroyed");
   if (change.is_import())
-    reasons.push_back(fmt::format("imported {} {}", change.import.id.empty() ? "by identity" : "from",
-                                  is_secret_id(change) ? std::string(SecretFilter::kShown) : change.import.text()));
+    reasons.push_back(
+        fmt::format("imported {} {}", change.import.id.empty() ? "by identity" : "from",
+                    is_secret_id(change) ? std::string(SecretFilter::kShown) : plan.message(change.import.text())));
   if (destroys_imported(change)) reasons.emplace_back(kDestroysImported);
   if (change.has_moved() && change.reason != ActionReason::DeleteBecauseNoMoveTarget)
     reasons.push_back(fmt::format("moved from {}", change.previous_address));
@@ -139,10 +140,10 @@ ChangeRow row_at(RowKind kind, const InstanceAddress& address) {
   return row;
 }
 
-ChangeRow instance_row(const Plan& plan, const InstanceChange& change, ReasonDetail detail) {
+ChangeRow instance_row(const PublishedPlan& plan, const InstanceChange& change, ReasonDetail detail) {
   ChangeRow row = row_at(row_kind(change), change.address);
   if (!change.deposed.empty()) row.address += fmt::format(" (deposed object {})", visible_line(change.deposed));
-  if (traits_of(plan.addresses()).path_addresses) row.type = visible_line(change.address.resource.type);
+  if (traits_of(plan.whole().addresses()).path_addresses) row.type = visible_line(change.address.resource.type);
   row.imported = change.is_import();
   row.moved = change.has_moved();
   row.attributes = changed_attribute_names(change);
@@ -150,13 +151,13 @@ ChangeRow instance_row(const Plan& plan, const InstanceChange& change, ReasonDet
   return row;
 }
 
-ChangeRow drift_row(const Plan& plan, const InstanceChange& change) {
+ChangeRow drift_row(const PublishedPlan& plan, const InstanceChange& change) {
   ChangeRow row = instance_row(plan, change, ReasonDetail::Brief);
   if (change.action == Action::NoOp) return row;
   row.kind = RowKind::Drift;
   row.is_gone = change.action == Action::Delete;
   // Other plans have their moves among the changes.
-  row.moved = row.moved && plan.mode == PlanMode::RefreshOnly;
+  row.moved = row.moved && plan.whole().mode == PlanMode::RefreshOnly;
   row.reasons = {
       fmt::format("{} outside of this configuration", change.action == Action::Delete ? "deleted" : "changed")};
   if (row.moved) row.reasons.push_back(visible_line("moved from " + change.previous_address));
@@ -171,13 +172,15 @@ std::string_view row_kind_text(RowKind kind) {
   return kNames[static_cast<size_t>(kind)];
 }
 
-std::vector<ListedChange> list_changes(const Plan& plan, std::span<const InstanceChange> drift, ReasonDetail detail) {
+std::vector<ListedChange> list_changes(const PublishedPlan& published, std::span<const InstanceChange> drift,
+                                       ReasonDetail detail) {
+  const Plan& plan = published.whole();
   std::vector<ListedChange> list;
-  for (const InstanceChange& change : drift) list.push_back({drift_row(plan, change), &change});
-  const ChangeRemarks remarks(plan);
+  for (const InstanceChange& change : drift) list.push_back({drift_row(published, change), &change});
+  const ChangeRemarks remarks(published);
   for (const InstanceChange& change : plan.changes) {
     if (!change.is_news()) continue;
-    ChangeRow row = instance_row(plan, change, detail);
+    ChangeRow row = instance_row(published, change, detail);
     std::ranges::move(remarks.of(change), std::back_inserter(row.reasons));
     row.holds_data = row.destroys() && plan.review.data_destroys.contains(change.address.to_string());
     if (row.holds_data) row.reasons.insert(row.reasons.begin(), "it holds data or keys");

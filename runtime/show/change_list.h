@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "runtime/plan/plan.h"
+#include "runtime/show/published_plan.h"
 
 namespace pravo::runtime {
 
@@ -57,6 +57,7 @@ enum class ReasonDetail : uint8_t { Brief, Full };
 
 // Sorted by kind, then address, but what destroys data comes first. `drift` is the part of the plan's drift to list.
 // The result points into both.
-std::vector<ListedChange> list_changes(const Plan& plan, std::span<const InstanceChange> drift, ReasonDetail detail);
+std::vector<ListedChange> list_changes(const PublishedPlan& published, std::span<const InstanceChange> drift,
+                                       ReasonDetail detail);
 
 }  // namespace pravo::runtime

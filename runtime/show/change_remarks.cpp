@@ -5,12 +5,13 @@
 
 namespace pravo::runtime {
 
-ChangeRemarks::ChangeRemarks(const Plan& plan) {
+ChangeRemarks::ChangeRemarks(const PublishedPlan& published) {
+  const Plan& plan = published.whole();
   for (const InstanceChange& change : plan.drift)
     if (change.deposed.empty()) drift_.emplace(change.address, &change);
   for (const PreflightResult& result : plan.preflight.checks)
     if (result.status == PreflightStatus::Failed || result.status == PreflightStatus::Warned)
-      findings_.emplace(result.address, &result);
+      findings_.emplace(result.address, published.message(result.message));
 }
 
 std::vector<std::string> ChangeRemarks::of(const InstanceChange& change) const {
@@ -26,7 +27,7 @@ std::vector<std::string> ChangeRemarks::of(const InstanceChange& change) const {
   }
   if (findings_.empty()) return out;
   for (auto [at, end] = findings_.equal_range(change.address.to_string()); at != end; ++at)
-    out.push_back(visible_line("pre-flight: " + at->second->message));
+    out.push_back(visible_line("pre-flight: " + at->second));
   return out;
 }
 

@@ -5,19 +5,19 @@
 #include <string>
 #include <vector>
 
-#include "runtime/plan/plan.h"
+#include "runtime/show/published_plan.h"
 
 namespace pravo::runtime {
 
 class ChangeRemarks {
  public:
-  explicit ChangeRemarks(const Plan& plan);
+  explicit ChangeRemarks(const PublishedPlan& published);
   // Each is one line.
   std::vector<std::string> of(const InstanceChange& change) const;
 
  private:
   std::map<InstanceAddress, const InstanceChange*> drift_;
-  std::multimap<std::string, const PreflightResult*> findings_;
+  std::multimap<std::string, std::string> findings_;
 };
 
 }  // namespace pravo::runtime

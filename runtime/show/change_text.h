@@ -23,8 +23,9 @@ inline constexpr std::string_view kKeepsDeposed = "deferred objects use the old 
 inline constexpr std::string_view kUnreadDrift = "This plan does not show the drift of objects that were not read.";
 
 // The block of a resource with its marks, without the comments above it.
-std::string change_diff(const InstanceChange& change, const RenderOptions& options);
-std::string output_diff(const OutputChange& change, const RenderOptions& options);
+std::string change_diff(const PublishedPlan& plan, const InstanceChange& change, bool is_drift,
+                        const RenderOptions& options);
+std::string output_diff(const PublishedPlan& plan, const OutputChange& change, const RenderOptions& options);
 
 inline constexpr std::string_view kDestroysData = "This plan destroys objects that hold data or keys:";
 // Each address with its cause.

@@ -7,7 +7,6 @@
 
 #include "ir/value/json_shapes.h"
 #include "runtime/show/diff.h"
-#include "runtime/show/publication.h"
 #include "runtime/state/registry_schemas.h"
 #include "runtime/support/visible.h"
 
@@ -18,10 +17,6 @@ namespace {
 std::string invocation_comment(std::string_view text, const RenderOptions& options) {
   return fmt::format("  # {}{}{}\n", options.color ? "\033[1m" : "", visible_line(text),
                      options.color ? "\033[0m" : "");
-}
-
-std::string redacted_block(const Plan& plan, const ActionInvocation& invocation, const RenderOptions& options) {
-  return invocation_block(options.show_sensitive ? invocation : as_published(plan, invocation, View::Text), options);
 }
 
 void write_lifecycle_trigger(JsonWriter& w, const LifecycleTrigger& trigger) {
@@ -37,14 +32,15 @@ void write_lifecycle_trigger(JsonWriter& w, const LifecycleTrigger& trigger) {
 
 }  // namespace
 
-std::string invocation_block(const ActionInvocation& invocation, const RenderOptions& options) {
+std::string invocation_block(const PublishedPlan& plan, const ActionInvocation& invocation,
+                             const RenderOptions& options) {
   const ResourceAddress& action = invocation.address.resource;
   const Schema* schema =
       options.schemas == nullptr ? nullptr : options.schemas->schema(invocation.provider, action.mode, action.type);
   TextTree tree(4, options.color, options.syntax);
   DiffOptions diff_options;
   diff_options.width = options.width;
-  const Value config = as_shown(invocation.config, options);
+  const Value config = as_shown(plan.config_of(invocation), options);
   Diff::Style style;
   style.skip_null = true;
   Diff(tree, diff_options).block(schema == nullptr ? nullptr : &schema->block, &config, &config, 2, Mark::None, style);
@@ -61,7 +57,7 @@ std::string invocation_reason(const ActionInvocation& invocation) {
                                                                                                  : "updated");
 }
 
-std::string render_triggered(const Plan& plan, std::span<const ActionInvocation* const> sequence,
+std::string render_triggered(const PublishedPlan& plan, std::span<const ActionInvocation* const> sequence,
                              const RenderOptions& options) {
   std::string out;
   std::optional<bool> before;
@@ -73,17 +69,17 @@ std::string render_triggered(const Plan& plan, std::span<const ActionInvocation*
                          is_of_destroy(invocation->trigger->event) ? "the destroy" : "this change");
     if (!invocation->address.key.is_none())
       out += fmt::format("    # {}\n", visible_line(invocation->address.to_string()));
-    out += redacted_block(plan, *invocation, options);
+    out += invocation_block(plan, *invocation, options);
   }
   return out + "\n";
 }
 
-std::string render_invoked(const Plan& plan, const RenderOptions& options) {
+std::string render_invoked(const PublishedPlan& plan, const RenderOptions& options) {
   std::string out;
-  for (const ActionInvocation& invocation : plan.invocations)
+  for (const ActionInvocation& invocation : plan.whole().invocations)
     if (!invocation.trigger)
       out += invocation_comment(invocation.address.to_string() + " will be invoked", options) +
-             redacted_block(plan, invocation, options) + "\n";
+             invocation_block(plan, invocation, options) + "\n";
   return out;
 }
 

@@ -10,12 +10,13 @@
 namespace pravo::runtime {
 
 // The `action` block with its arguments.
-std::string invocation_block(const ActionInvocation& invocation, const RenderOptions& options);
+std::string invocation_block(const PublishedPlan& plan, const ActionInvocation& invocation,
+                             const RenderOptions& options);
 // What follows the change of a resource instance. `sequence` is its element of group_by_resource().
-std::string render_triggered(const Plan& plan, std::span<const ActionInvocation* const> sequence,
+std::string render_triggered(const PublishedPlan& plan, std::span<const ActionInvocation* const> sequence,
                              const RenderOptions& options);
 // Those of -invoke; empty for any other plan.
-std::string render_invoked(const Plan& plan, const RenderOptions& options);
+std::string render_invoked(const PublishedPlan& plan, const RenderOptions& options);
 // "before a.b is created", or "as requested with -invoke".
 std::string invocation_reason(const ActionInvocation& invocation);
 

@@ -13,7 +13,6 @@
 #include "runtime/show/drift.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/likely_moves.h"
-#include "runtime/show/publication.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 
@@ -111,8 +110,8 @@ bool destroys_imported(const InstanceChange& change) { return change.is_import()
 
 namespace {
 
-std::string render_change(const Plan& plan, const InstanceChange& change, bool is_drift, const RenderOptions& options,
-                          const std::vector<std::string>& remarks = {}) {
+std::string render_change(const PublishedPlan& plan, const InstanceChange& change, bool is_drift,
+                          const RenderOptions& options, const std::vector<std::string>& remarks = {}) {
   ActionLook how = look(change.action);
   std::string out = "  ";
   // Nothing but the address changes.
@@ -129,9 +128,11 @@ std::string render_change(const Plan& plan, const InstanceChange& change, bool i
   out += options.color ? fmt::format("\033[1m{}\033[0m", header) : header;
   out += '\n';
   // tfcmt finds an import or a move only in the line after the header.
-  if (change.is_import() && change.action != Action::NoOp)
-    out += change.import.id.empty() ? fmt::format("  # (imported by identity {})\n", visible_line(change.import.text()))
-                                    : fmt::format("  # (imported from \"{}\")\n", visible_line(change.import.id));
+  if (change.is_import() && change.action != Action::NoOp) {
+    const std::string key = visible_line(plan.message(change.import.text()));
+    out += change.import.id.empty() ? fmt::format("  # (imported by identity {})\n", key)
+                                    : fmt::format("  # (imported from \"{}\")\n", key);
+  }
   if (destroys_imported(change)) out += fmt::format("  # Warning: {}\n", kDestroysImported);
   if (change.has_moved() && !only_moves && change.reason != ActionReason::DeleteBecauseNoMoveTarget)
     out += fmt::format("  # (moved from {})\n", change.previous_address);
@@ -141,9 +142,7 @@ std::string render_change(const Plan& plan, const InstanceChange& change, bool i
   if (change.keeps_deposed) out += fmt::format("  # ({})\n", kKeepsDeposed);
   for (const std::string& remark : remarks) out += fmt::format("  # ({})\n", remark);
   if (only_marks_change(change)) out += "  # (only sensitivity changes; the values are unchanged)\n";
-
-  if (options.show_sensitive || plan.review.in_text.values.empty()) return out + change_diff(change, options);
-  return out + change_diff(as_published(plan, change, is_drift, View::Text), options);
+  return out + change_diff(plan, change, is_drift, options);
 }
 
 // Tools search plans for some of Terraform's sentences. With no product to imitate, those that Atlantis and Terratest
@@ -177,7 +176,8 @@ PlanWording plan_wording(const Plan& plan, const RenderOptions& options) {
   return wording;
 }
 
-std::string render_outputs_change(const std::vector<OutputChange>& outputs, const RenderOptions& options) {
+std::string render_outputs_change(const PublishedPlan& plan, std::span<const OutputChange> outputs,
+                                  const RenderOptions& options) {
   TextTree tree(0, options.color, options.syntax);
   DiffOptions diff_options;
   diff_options.width = options.width;
@@ -186,8 +186,9 @@ std::string render_outputs_change(const std::vector<OutputChange>& outputs, cons
   for (const OutputChange& change : outputs)
     if (change.action != Action::NoOp) width = std::max(width, change.name.size());
   if (width == 0) return {};
-  for (const OutputChange& change : outputs) {
-    if (change.action == Action::NoOp) continue;
+  for (const OutputChange& planned : outputs) {
+    if (planned.action == Action::NoOp) continue;
+    const OutputChange change = plan.shown(planned);
     Mark mark = change.action == Action::Create   ? Mark::Create
                 : change.action == Action::Delete ? Mark::Delete
                                                   : Mark::Update;
@@ -306,16 +307,17 @@ std::string render_graph_line(const Plan& plan, const RenderOptions& options) {
 
 }  // namespace
 
-std::string change_diff(const InstanceChange& change, const RenderOptions& options) {
+std::string change_diff(const PublishedPlan& plan, const InstanceChange& change, bool is_drift,
+                        const RenderOptions& options) {
   const ActionLook how = look(change.action);
   std::string symbol(how.symbol);
   if (options.color) symbol = fmt::format("{}{}\033[0m", how.color, how.symbol);
   return fmt::format("{} {} {{\n{}    }}\n", symbol, notation_of(options.syntax).declaration(change.address),
-                     marked_body(change, options));
+                     marked_body(plan.shown(change, is_drift), options));
 }
 
-std::string output_diff(const OutputChange& change, const RenderOptions& options) {
-  return render_outputs_change({change}, options);
+std::string output_diff(const PublishedPlan& plan, const OutputChange& change, const RenderOptions& options) {
+  return render_outputs_change(plan, {&change, 1}, options);
 }
 
 std::string plan_summary(const Plan& plan) {
@@ -358,7 +360,8 @@ std::string moves_summary(const Plan& plan) {
   return moves == 0 ? "" : fmt::format("Moves: {}.", moves);
 }
 
-void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) {
+void render_plan(const PublishedPlan& published, const RenderOptions& options, TextSink sink) {
+  const Plan& plan = published.whole();
   std::string out = protection_banner(plan, options.color);
   auto bold = [&](std::string_view text) {
     return options.color ? fmt::format("\033[1m{}\033[0m", text) : std::string(text);
@@ -372,7 +375,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
   const std::vector<InstanceChange> drift = drift_to_tell(plan, options.relevant);
   std::string moved;
   for (const InstanceChange& change : drift)
-    if (change.action == Action::NoOp) moved += render_change(plan, change, true, options) + "\n";
+    if (change.action == Action::NoOp) moved += render_change(published, change, true, options) + "\n";
   if (!moved.empty()) out += bold("These objects will move to new addresses in the state:") + "\n\n" + moved;
   const bool drifted = std::any_of(drift.begin(), drift.end(), [](const auto& c) { return c.action != Action::NoOp; });
   if (drifted) {
@@ -380,7 +383,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     out += bold("Objects have changed outside of this configuration since the last apply:") + "\n\n";
     for (const InstanceChange& change : drift) {
       if (change.action == Action::NoOp) continue;
-      std::string text = render_change(plan, change, true, options);
+      std::string text = render_change(published, change, true, options);
       // What has happened already is told as such.
       std::string_view from = change.action == Action::Delete ? "will be destroyed" : "will be updated in-place";
       std::string_view to = change.action == Action::Delete ? "has been deleted" : "has changed";
@@ -402,18 +405,18 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     }
     if (!legend.empty()) out += wording.legend + legend + "\n";
     out += wording.actions;
-    out += render_invoked(plan, options);
+    out += render_invoked(published, options);
     const InvocationsByResource triggered = group_by_resource(plan.invocations);
     const InvocationsByResource of_destroys = group_by_resource(plan.invocations, TriggeredBy::Destroy);
-    const ChangeRemarks remarks(plan);
+    const ChangeRemarks remarks(published);
     for (const InstanceChange& change : plan.changes) {
       if (!change.is_news()) continue;
-      out += render_change(plan, change, false, options, remarks.of(change)) + "\n";
+      out += render_change(published, change, false, options, remarks.of(change)) + "\n";
       if (const auto sequence = destroy_sequence(of_destroys, change); !sequence.empty())
-        out += render_triggered(plan, sequence, options);
+        out += render_triggered(published, sequence, options);
       if (!triggered.empty() && change.deposed.empty())
         if (const auto found = triggered.find(change.address.to_string()); found != triggered.end())
-          out += render_triggered(plan, found->second, options);
+          out += render_triggered(published, found->second, options);
       drain_if_full(out, sink);
     }
     out += render_likely_moves(plan);
@@ -421,10 +424,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     out += bold(plan_summary(plan)) + "\n";
     out += render_graph_line(plan, options);
   }
-  std::vector<OutputChange> shown_outputs = plan.outputs;
-  for (OutputChange& change : shown_outputs)
-    if (!options.show_sensitive) change = as_published(plan, change, View::Text);
-  std::string outputs = render_outputs_change(shown_outputs, options);
+  const std::string outputs = render_outputs_change(published, plan.outputs, options);
   if (!outputs.empty()) {
     if (acts) out += '\n';
     out += bold("Changes to Outputs:") + "\n" + outputs;

@@ -2,29 +2,18 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
-#include <llvm/ADT/StringExtras.h>
 
 #include "ir/program/address_syntax.h"
 #include "ir/value/json_codec.h"
-#include "ir/value/with_elements.h"
 #include "runtime/show/audit.h"
+#include "runtime/show/published_plan.h"
 #include "runtime/show/value_redactor.h"
 #include "runtime/state/registry_schemas.h"
-#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
 namespace {
-
-std::string redaction_key(const InstanceChange& change, bool is_drift) {
-  return fmt::format("{} {} {}", is_drift ? "drift" : "change", change.address.to_string(), change.deposed);
-}
-std::string redaction_key(const OutputChange& change) { return "output " + change.name; }
-std::string redaction_key(const Plan& plan, const ActionInvocation& invocation) {
-  return fmt::format("invocation {}", &invocation - plan.invocations.data());
-}
 
 // In a record, beside the attributes: the positions of the secret ones among instance_keys().
 constexpr std::string_view kKeysMember = "[keys]";
@@ -33,18 +22,6 @@ std::vector<std::string_view> instance_keys(const InstanceAddress& address) {
   std::vector<std::string_view> out{address.key.text};
   for (const ModulePath::Step& step : llvm::reverse(address.resource.module->steps())) out.push_back(step.key.text);
   return out;
-}
-
-template <class AnyPlan, class Visit>
-void for_each_plan_message(AnyPlan& plan, const Visit& visit) {
-  for (auto& result : plan.preflight.checks) visit(result.message, result.address);
-  for (auto& check : plan.checks)
-    for (auto& object : check.objects)
-      for (auto& message : object.messages) visit(message, object.address);
-}
-
-const Redactions& redactions_of(const Plan& plan, View view) {
-  return view == View::Text ? plan.review.in_text : plan.review.redactions;
 }
 
 // Redacts the changes of a plan, and notes for its apply what was hidden.
@@ -101,7 +78,10 @@ class PlanRedactor {
       std::string shown = holds_declared(text) ? std::string(SecretFilter::kShown) : messages->shown(text, address);
       if (shown != text) out_->texts.emplace(text, std::move(shown));
     };
-    for_each_plan_message(plan_, add_text);
+    for (const PreflightResult& result : plan_.preflight.checks) add_text(result.message, result.address);
+    for (const CheckRecord& check : plan_.checks)
+      for (const CheckObject& object : check.objects)
+        for (const std::string& message : object.messages) add_text(message, object.address);
     for (const InstanceChange& change : plan_.changes)
       if (change.is_import()) add_text(change.import.text(), {});
   }
@@ -178,9 +158,7 @@ class PlanRedactor {
     if (!is_configured) return add_old_keys(change.address, old);
     std::vector<Value> positions;
     for (int64_t position = 0; const std::string_view key : instance_keys(change.address)) {
-      if ((flow_.secrets.contains(key) && !passes::is_identifier_text(key)) ||
-          (!flow_.is_traced && holds_declared(key)))
-        flow_.keys.emplace(key);
+      if (flow_.secrets.contains(key) && !passes::is_identifier_text(key)) flow_.keys.emplace(key);
       if (!key.empty() && flow_.keys.contains(key)) positions.push_back(Value::number(position));
       ++position;
     }
@@ -276,50 +254,6 @@ void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers
   if (out.secrets > 0) out.guesses.assign(flow.guesses.begin(), flow.guesses.end());
 }
 
-InstanceChange as_published(const Plan& plan, InstanceChange change, bool is_drift, View view) {
-  const auto& values = redactions_of(plan, view).values;
-  const auto found = values.empty() ? values.end() : values.find(redaction_key(change, is_drift));
-  if (found == values.end()) return change;
-  auto [before, after] = found->second;
-  // The caller may have left out some attributes of the drift.
-  if (is_drift && change.action == Action::Update) {
-    std::vector<Value> attributes(after.elements().begin(), after.elements().end());
-    for (size_t i = 0; i < attributes.size(); ++i)
-      if (change.after.element(i).equals_raw(change.before.element(i))) attributes[i] = before.element(i);
-    after = with_elements(after, std::move(attributes));
-  }
-  change.before = std::move(before);
-  change.after = std::move(after);
-  return change;
-}
-
-OutputChange as_published(const Plan& plan, OutputChange change, View view) {
-  const auto& values = redactions_of(plan, view).values;
-  if (const auto found = values.find(redaction_key(change)); found != values.end()) {
-    change.before = found->second.first.element(0);
-    change.after = found->second.second.element(0);
-  }
-  return change;
-}
-
-ActionInvocation as_published(const Plan& plan, const ActionInvocation& invocation, View view) {
-  ActionInvocation out = invocation;
-  const auto& values = redactions_of(plan, view).values;
-  if (const auto found = values.find(redaction_key(plan, invocation)); found != values.end())
-    out.config = found->second.second;
-  return out;
-}
-
-void redact_messages(Plan& plan) {
-  const auto& texts = plan.review.redactions.texts;
-  for_each_plan_message(plan, [&](std::string& text, std::string_view /*address*/) {
-    if (const auto found = texts.find(text); found != texts.end()) text = found->second;
-  });
-  for (InstanceChange& change : plan.changes)
-    if (const auto found = change.is_import() ? texts.find(change.import.text()) : texts.end(); found != texts.end())
-      change.import = {found->second, Value()};
-}
-
 void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags) {
   if (diags.empty() || plan.review.unmarked_secrets.empty()) return;
   SecretFlow of_saved_plan;
@@ -339,28 +273,6 @@ void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags) {
     out.add(std::move(shown));
   }
   diags = std::move(out);
-}
-
-std::string with_redacted_messages(const Plan& plan, std::string text) {
-  for (const auto& [message, shown] : plan.review.in_text.texts) {
-    const std::string quoted = visible_line(message);
-    llvm::SmallVector<llvm::StringRef> rest;
-    llvm::StringRef(text).split(rest, quoted);
-    text = llvm::join(rest, visible_line(shown));
-  }
-  return text;
-}
-
-std::string without_keys(std::string text, const std::vector<std::string>& keys) {
-  for (const std::string& key : keys) {
-    const std::string step = InstanceKey::named(key).to_string();
-    // The path of a specification has a key as a label.
-    const std::pair<std::string, std::string_view> forms[] = {
-        {step, R"(["..."])"}, {'.' + step.substr(1, step.size() - 2), R"(."...")"}, {'.' + key, R"(."...")"}};
-    for (const auto& [form, shown] : std::span(forms).first(passes::is_identifier_text(key) ? 2 : 3))
-      text = with_replaced(text, form, shown);
-  }
-  return text;
 }
 
 }  // namespace pravo::runtime

@@ -1,4 +1,4 @@
-// What each view shows of a plan (docs/reference/secrets.md#what-is-published).
+// Finds what each view hides of a plan (docs/reference/secrets.md#what-is-published).
 #pragma once
 
 #include "runtime/plan/plan.h"
@@ -22,11 +22,6 @@ class MessageRedactor {
   SecretFilter filter_{kUncertain};
 };
 
-enum class View : uint8_t {
-  Review,  // comments, pages and previews
-  Text,    // of `plan`, `apply` and `show`, which hides only what comes from declared sources
-};
-
 // Fills in ReviewRecord::in_text and `unmarked_secrets`, and starts `hidden`. It comes before the next two.
 void redact_text(Plan& plan, provider::Registry& providers);
 // Completes ReviewRecord::hidden, for a plan that is only applied.
@@ -34,16 +29,7 @@ void record_hidden_parts(Plan& plan, SecretFlow& flow, provider::Registry& provi
 // Also fills in ReviewRecord::redactions. The flow gets the old secrets.
 void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers);
 
-// These apply them.
-InstanceChange as_published(const Plan& plan, InstanceChange change, bool is_drift, View view = View::Review);
-OutputChange as_published(const Plan& plan, OutputChange change, View view = View::Review);
-ActionInvocation as_published(const Plan& plan, const ActionInvocation& invocation, View view = View::Review);
-void redact_messages(Plan& plan);
 // For the diagnostics of the plan or of its apply.
 void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags);
-// Redacts the import ids and the messages that a part of the plan's text quotes.
-std::string with_redacted_messages(const Plan& plan, std::string text);
-// Shows each of these instance keys as `["..."]`.
-std::string without_keys(std::string text, const std::vector<std::string>& keys);
 
 }  // namespace pravo::runtime

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "ir/base/dialect.h"
-#include "runtime/plan/plan.h"
+#include "runtime/show/published_plan.h"
 #include "runtime/show/text_tree.h"
 #include "runtime/state/registry_schemas.h"
 #include "runtime/state/state.h"
@@ -33,7 +33,7 @@ struct RenderOptions {
 Value as_shown(const Value& value, const RenderOptions& options);
 // The changes of a plan with their differences, what happens to outputs, and the summary. Without any: a sentence
 // that says so. Nothing sensitive is in it, only that it changes.
-void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink);
+void render_plan(const PublishedPlan& published, const RenderOptions& options, TextSink sink);
 // "Plan: 1 to add, 0 to change, 0 to destroy."
 std::string plan_summary(const Plan& plan);
 // "Moves: 2.", which that line leaves out; empty if there are none.

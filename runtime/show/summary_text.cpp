@@ -72,11 +72,12 @@ std::string summary_footer(const Plan& plan, bool changes_objects, const RenderO
 
 }  // namespace
 
-void render_summary(const Plan& plan, const RenderOptions& options, TextSink sink) {
+void render_summary(const PublishedPlan& published, const RenderOptions& options, TextSink sink) {
+  const Plan& plan = published.whole();
   const std::vector<InstanceChange> drift = drift_to_tell(plan, options.relevant);
-  const std::vector<ListedChange> changes = list_changes(plan, drift, ReasonDetail::Brief);
+  const std::vector<ListedChange> changes = list_changes(published, drift, ReasonDetail::Brief);
   // The full text then has no diff, and says why nothing changes.
-  if (changes.empty()) return render_plan(plan, options, sink);
+  if (changes.empty()) return render_plan(published, options, sink);
   std::string out = plan.errored ? "Planning failed. These changes were planned before the errors occurred:\n\n" : "";
   auto next = changes.begin();
   for (const SummarySection& section : kSummarySections) {
@@ -89,7 +90,8 @@ void render_summary(const Plan& plan, const RenderOptions& options, TextSink sin
     out += '\n';
   }
   const bool changes_objects = !plan.invocations.empty() || std::ranges::any_of(plan.changes, &InstanceChange::is_news);
-  sink(protection_banner(plan, options.color) + out + summary_footer(plan, changes_objects, options));
+  sink(published.without_keys(protection_banner(plan, options.color) + out +
+                              summary_footer(plan, changes_objects, options)));
 }
 
 }  // namespace pravo::runtime

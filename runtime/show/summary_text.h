@@ -6,6 +6,6 @@
 namespace pravo::runtime {
 
 // The changes of render_plan(), each in one line and without values.
-void render_summary(const Plan& plan, const RenderOptions& options, TextSink sink);
+void render_summary(const PublishedPlan& published, const RenderOptions& options, TextSink sink);
 
 }  // namespace pravo::runtime

@@ -8,7 +8,7 @@
 #include "runtime/exec/guards/read_objects.h"
 #include "runtime/exec/guards/verdict_text.h"
 #include "runtime/plan/equivalence.h"
-#include "runtime/show/publication.h"
+#include "runtime/show/published_plan.h"
 
 namespace pravo::runtime {
 

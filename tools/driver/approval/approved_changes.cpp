@@ -5,9 +5,9 @@
 
 #include "ir/program/address_syntax.h"
 #include "runtime/plan/equivalence.h"
+#include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/invocations.h"
-#include "runtime/show/publication.h"
 #include "tools/driver/run/stored_drift.h"
 
 namespace pravo::driver {
@@ -59,11 +59,13 @@ Sides sides_of_output(const runtime::OutputChange& change) {
   return {side(change.before), side(change.after)};
 }
 
-std::vector<ComparedChange> compared_changes(const runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
+std::vector<ComparedChange> compared_changes(const runtime::PublishedPlan& published,
+                                             runtime::RegistrySchemas& schemas) {
+  const runtime::Plan& plan = published.whole();
   std::vector<ComparedChange> out;
   for (const runtime::InstanceChange& change : plan.changes) {
     if (!change.is_news() || change.address.resource.mode != ResourceMode::Managed) continue;
-    const runtime::InstanceChange shown = as_published(plan, change, false);
+    const runtime::InstanceChange shown = published.shown(change);
     const Schema* schema =
         schemas.schema(change.provider, change.address.resource, change.after.is_null() ? change.before : change.after);
     out.push_back({change.address.to_string(),
@@ -77,32 +79,28 @@ std::vector<ComparedChange> compared_changes(const runtime::Plan& plan, runtime:
   for (const runtime::OutputChange& change : plan.outputs)
     if (change.action != Action::NoOp)
       out.push_back({plan.addresses().named(NameKind::Output, change.name), Action::Update, sides_of_output(change),
-                     sides_of_output(as_published(plan, change))});
+                     sides_of_output(published.shown(change))});
   for (const runtime::ActionInvocation& invocation : plan.invocations)
     out.push_back({fmt::format("{} ({})", invocation.address.to_string(), runtime::invocation_reason(invocation)),
                    Action::Create,
                    {{}, invocation.config},
-                   {{}, as_published(plan, invocation).config}});
+                   {{}, published.config_of(invocation)}});
   return out;
 }
 
 bool creates_object(Action action) { return action == Action::Create || runtime::is_replace(action); }
 
-std::string published_address(const runtime::Plan& plan, std::string address) {
-  return runtime::without_keys(std::move(address), plan.review.redactions.keys);
-}
-
-Value published_import_id(const runtime::Plan& plan, const runtime::InstanceChange& change) {
+Value published_import_id(const runtime::PublishedPlan& plan, const runtime::InstanceChange& change) {
   if (!change.is_import()) return {};
   const std::string id = change.import.text();
-  const bool is_hidden = plan.review.redactions.texts.contains(id) ||
+  const bool is_hidden = plan.redactions().texts.contains(id) ||
                          std::ranges::count(runtime::secret_texts({&change.before, 1}), id, &Str::view) > 0;
   return is_hidden ? Value::unknown() : Value::string(id);
 }
 
 class ApprovalJudge {
  public:
-  ApprovalJudge(const runtime::Plan& plan, const Outliner& outliner, const EarlierAttempt& attempt)
+  ApprovalJudge(const runtime::PublishedPlan& plan, const Outliner& outliner, const EarlierAttempt& attempt)
       : plan_(plan), outliner_(outliner), attempt_(attempt) {}
 
   // Empty if the change is within the approved one.
@@ -119,7 +117,7 @@ class ApprovalJudge {
       return fmt::format("is `{}`, but `{}` was approved", action_text(now.action), action_text(approved.action));
     if (const runtime::InstanceChange* object = now.object; object != nullptr && !completes) {
       if (object->has_moved() && object->previous_address != approved.moved_from &&
-          published_address(plan_, object->previous_address) != approved.moved_from)
+          plan_.without_keys(object->previous_address) != approved.moved_from)
         return "has a move that was not approved";
       if (object->is_import() && !outliner_.matches(approved.import_id, Value::string(object->import.text())))
         return "has an import that was not approved";
@@ -154,22 +152,22 @@ class ApprovalJudge {
     return outliner_.is_within(approved.diff, std::string(name), before, after, compares_before);
   }
 
-  const runtime::Plan& plan_;
+  const runtime::PublishedPlan& plan_;
   const Outliner& outliner_;
   const EarlierAttempt& attempt_;
 };
 
 }  // namespace
 
-std::vector<ApprovedChange> approve_changes(const runtime::Plan& plan, runtime::RegistrySchemas& schemas,
+std::vector<ApprovedChange> approve_changes(const runtime::PublishedPlan& plan, runtime::RegistrySchemas& schemas,
                                             const Outliner& outliner) {
   std::vector<ApprovedChange> out;
   for (const ComparedChange& change : compared_changes(plan, schemas)) {
     ApprovedChange& approved = out.emplace_back();
-    approved.subject = published_address(plan, change.subject());
+    approved.subject = plan.without_keys(change.subject());
     approved.action = change.action;
     if (change.object != nullptr) {
-      approved.moved_from = published_address(plan, change.object->previous_address);
+      approved.moved_from = plan.without_keys(change.object->previous_address);
       approved.import_id = outliner.outline(published_import_id(plan, *change.object));
     }
     const auto [before, after] = runtime::hide_alike(change.shown.before, change.shown.after);
@@ -182,7 +180,7 @@ std::vector<ApprovedChange> approve_changes(const runtime::Plan& plan, runtime::
   return out;
 }
 
-std::vector<UnapprovedChange> find_unapproved(const runtime::Plan& plan, runtime::RegistrySchemas& schemas,
+std::vector<UnapprovedChange> find_unapproved(const runtime::PublishedPlan& plan, runtime::RegistrySchemas& schemas,
                                               const std::vector<ApprovedChange>& approved, const Outliner& outliner,
                                               const EarlierAttempt& attempt) {
   std::multimap<std::string, const ApprovedChange*> unused;
@@ -195,12 +193,12 @@ std::vector<UnapprovedChange> find_unapproved(const runtime::Plan& plan, runtime
   std::vector<UnapprovedChange> out;
   for (const ComparedChange& change : compared_changes(plan, schemas)) {
     // The second half of a replacement that was created first.
-    if (attempt.exists && change.is_deposed() && created.contains(published_address(plan, change.address))) continue;
+    if (attempt.exists && change.is_deposed() && created.contains(plan.without_keys(change.address))) continue;
     // A refresh gives an empty value for what was null.
     if (change.object == nullptr && change.action == Action::Update &&
         runtime::equivalent(change.real.before, change.real.after))
       continue;
-    const std::string subject = published_address(plan, change.subject());
+    const std::string subject = plan.without_keys(change.subject());
     std::string difference = fmt::format("is `{}`, but no change of it was approved", action_text(change.action));
     for (auto [at, end] = unused.equal_range(unused.contains(subject) ? subject : change.subject()); at != end; ++at) {
       difference = judge.difference(change, *at->second);

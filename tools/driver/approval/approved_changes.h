@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/plan/plan.h"
+#include "runtime/show/published_plan.h"
 #include "runtime/state/registry_schemas.h"
 #include "tools/driver/approval/value_outline.h"
 
@@ -22,7 +22,7 @@ struct ApprovedChange {
 };
 
 // Requires a plan whose secrets were traced.
-std::vector<ApprovedChange> approve_changes(const runtime::Plan& plan, runtime::RegistrySchemas& schemas,
+std::vector<ApprovedChange> approve_changes(const runtime::PublishedPlan& plan, runtime::RegistrySchemas& schemas,
                                             const Outliner& outliner);
 
 // What an earlier attempt to apply the same changes has left.
@@ -36,7 +36,7 @@ struct UnapprovedChange {
   std::string difference;  // "is to delete it, which was not approved"
 };
 
-std::vector<UnapprovedChange> find_unapproved(const runtime::Plan& plan, runtime::RegistrySchemas& schemas,
+std::vector<UnapprovedChange> find_unapproved(const runtime::PublishedPlan& plan, runtime::RegistrySchemas& schemas,
                                               const std::vector<ApprovedChange>& approved, const Outliner& outliner,
                                               const EarlierAttempt& attempt);
 

@@ -8,7 +8,7 @@
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/guards/read_objects.h"
 #include "runtime/show/diff.h"
-#include "runtime/show/publication.h"
+#include "runtime/show/published_plan.h"
 #include "runtime/support/json_members.h"
 #include "tools/driver/approval/value_outline.h"
 #include "tools/driver/repository/state_reads.h"
@@ -26,6 +26,7 @@ bool is_shown_in_full(const Value& value, const Value& shown) {
 
 // The arguments and outputs that change and that no diff shows in full, and the provisioners that run.
 void add_unseen_results(const runtime::Order& order, const runtime::Plan& plan, passes::Slice& slice) {
+  const runtime::PublishedPlan published(plan, runtime::View::Review);
   for (const runtime::InstanceChange& change : plan.changes) {
     if (change.action == runtime::Action::NoOp || change.action == runtime::Action::Read || !change.after.is_compound())
       continue;
@@ -33,7 +34,7 @@ void add_unseen_results(const runtime::Order& order, const runtime::Plan& plan, 
     if (node == passes::kNoNode) continue;
     const uint32_t module = order.graph[node].module;
     const ResourceInfo& info = order.graph.info(node);
-    const Value shown = as_published(plan, change, false).after;
+    const Value shown = published.shown(change).after;
     for (size_t i = 0; i < change.after.length(); ++i)
       if (!is_shown_in_full(change.after.element(i), shown.element(i)))
         slice.add({module, order.modules.body(module).operand(info.inst, 0), {change.after.key(i).view()}});
@@ -43,7 +44,7 @@ void add_unseen_results(const runtime::Order& order, const runtime::Plan& plan, 
   for (const runtime::OutputChange& change : plan.outputs)
     for (const OutputInfo& output : order.modules.body(0).outputs)
       if (change.action != runtime::Action::NoOp && order.modules.program().text(output.name) == change.name &&
-          (change.sensitive || !is_shown_in_full(change.after, as_published(plan, change).after)))
+          (change.sensitive || !is_shown_in_full(change.after, published.shown(change).after)))
         slice.add({0, output.inst});
 }
 

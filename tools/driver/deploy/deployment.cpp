@@ -78,7 +78,8 @@ class RootDeployer : public RunListener {
       state = run.read_state();
     }
     if (!state || !plan_and_compare_reads(run, *state, state_key, progress)) return DeployStatus::Failed;
-    const bool has_changes = !find_unapproved(*plan_, run.schemas(), {}, Outliner(id), {}).empty();
+    const bool has_changes =
+        !find_unapproved({*plan_, runtime::View::Review}, run.schemas(), {}, Outliner(id), {}).empty();
     if (!is_current && !has_changes && plan_->deferrals.empty()) return DeployStatus::Unchanged;
     if (!is_current)
       run.diags.emit({}, diag::ChangeSetOutdated,
@@ -151,12 +152,13 @@ class RootDeployer : public RunListener {
 
   // Nothing if the plan may be applied.
   std::optional<DeployStatus> compare_with_approval(Run& run, const EarlierAttempt& attempt) {
+    const runtime::PublishedPlan published(*plan_, runtime::View::Review);
     const std::vector<UnapprovedChange> found =
-        find_unapproved(*plan_, run.schemas(), approved_.approved, Outliner(request_.deployment), attempt);
+        find_unapproved(published, run.schemas(), approved_.approved, Outliner(request_.deployment), attempt);
     if (found.empty()) return std::nullopt;
     std::set<std::string> subjects;
     for (const UnapprovedChange& change : found) subjects.insert(runtime::visible_line(change.subject));
-    for (ReviewChange& row : review_plan(*plan_, run.schemas()).changes)
+    for (ReviewChange& row : review_plan(published, run.schemas()).changes)
       if (row.kind != runtime::RowKind::Drift && subjects.contains(row.address))
         out_.unapproved.push_back(std::move(row));
     if (out_.unapproved.size() == found.size() &&

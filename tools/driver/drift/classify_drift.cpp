@@ -8,7 +8,7 @@
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/secret_flow.h"
 #include "runtime/show/diff.h"
-#include "runtime/show/publication.h"
+#include "runtime/show/published_plan.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/drift/read_attributes.h"
 #include "tools/driver/run/stored_drift.h"
@@ -188,7 +188,7 @@ ClassifiedDrift classify_drift(const runtime::Plan& plan, const runtime::Order& 
       const auto is_it = [&](size_t i) { return object.drift->after.key(i).view() == entry.first; };
       const auto part = object.drift == nullptr ? std::nullopt : part_of_drift(*object.drift, is_it);
       out.gained.push_back(
-          {std::move(entry.second), part ? review_drift(plan, {*part}, schemas).at(0)
+          {std::move(entry.second), part ? review_drift({plan, runtime::View::Review}, {*part}, schemas).at(0)
                                          : stored_drift_row(plan, object.planned->address, entry.first)});
       undecided.emplace(object.drift, entry.first);
     }
@@ -204,7 +204,7 @@ ClassifiedDrift classify_drift(const runtime::Plan& plan, const runtime::Order& 
       if (auto part = change.action == runtime::Action::Update ? part_of_drift(change, belongs) : std::nullopt)
         parts.push_back(std::move(*part));
     }
-    (of_drift ? out.drift : out.others) = review_drift(plan, parts, schemas);
+    (of_drift ? out.drift : out.others) = review_drift({plan, runtime::View::Review}, parts, schemas);
   }
   for (const DriftedObject& object : objects)
     for (const std::string& name : object.stored.attributes)

@@ -107,7 +107,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     if (!planned.ok || !accepts_new_state(*run, plan) || !run->satisfies_policies(plan)) {
       // What a policy or `prevent_destroy` refuses is among these.
       plan.errored = true;
-      if (!is_early_) out_.review = review_plan(plan, run->schemas());
+      if (!is_early_) out_.review = review_plan({plan, runtime::View::Review}, run->schemas());
       return std::nullopt;
     }
     for (const std::string& name : run->policy_names())
@@ -131,9 +131,9 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       reads.emplace(*run, plan, earlier_changes(), id_, state_key);
       out_.earlier = root_.earlier;
       out_.basis = basis_of(*run, plan, id_);
-      out_.approved = approve_changes(plan, run->schemas(), Outliner(id_));
+      out_.approved = approve_changes({plan, runtime::View::Review}, run->schemas(), Outliner(id_));
     }
-    out_.review = review_plan(plan, run->schemas());
+    out_.review = review_plan({plan, runtime::View::Review}, run->schemas());
     mark_harmless_destroys(*run, plan, out_.review);
     if (reads) out_.basis.reads = reads->approve(out_.review);
     for (const std::string& name : plan.deferrals.outputs) {

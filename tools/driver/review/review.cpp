@@ -7,19 +7,20 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
+#include <llvm/ADT/StringExtras.h>
 
+#include "ir/base/check.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
 #include "ir/program/target.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/plan/equivalence.h"
-#include "runtime/plan/rules.h"
 #include "runtime/show/audit.h"
 #include "runtime/show/change_text.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/likely_moves.h"
-#include "runtime/show/publication.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
 
@@ -65,16 +66,16 @@ bool only_emptiness_changes(const runtime::InstanceChange& change) {
   return change.action == runtime::Action::Update && equivalent(change.before, change.after, runtime::Unset::Empty);
 }
 
-std::string listed_diff(const runtime::Plan& plan, const runtime::ListedChange& change,
+std::string listed_diff(const runtime::PublishedPlan& plan, const runtime::ListedChange& change,
                         const runtime::RenderOptions& options) {
   if (const auto* output = std::get_if<const runtime::OutputChange*>(&change.source))
-    return runtime::output_diff(as_published(plan, **output), options);
+    return runtime::output_diff(plan, **output, options);
   if (const auto* invocation = std::get_if<const runtime::ActionInvocation*>(&change.source))
-    return runtime::invocation_block(as_published(plan, **invocation), options);
+    return runtime::invocation_block(plan, **invocation, options);
   if (std::holds_alternative<const runtime::DeferredChange*>(change.source)) return {};
-  const bool is_drift = change.row.kind == runtime::RowKind::Drift || plan.mode == runtime::PlanMode::RefreshOnly;
-  return runtime::change_diff(as_published(plan, *std::get<const runtime::InstanceChange*>(change.source), is_drift),
-                              options);
+  const bool is_drift =
+      change.row.kind == runtime::RowKind::Drift || plan.whole().mode == runtime::PlanMode::RefreshOnly;
+  return runtime::change_diff(plan, *std::get<const runtime::InstanceChange*>(change.source), is_drift, options);
 }
 
 runtime::RenderOptions diff_options(const runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
@@ -85,7 +86,8 @@ runtime::RenderOptions diff_options(const runtime::Plan& plan, runtime::Registry
   return options;
 }
 
-void add_review_changes(Review& review, const runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
+void add_review_changes(Review& review, const runtime::PublishedPlan& published, runtime::RegistrySchemas& schemas) {
+  const runtime::Plan& plan = published.whole();
   const runtime::RenderOptions options = diff_options(plan, schemas);
   std::vector<runtime::InstanceChange> drift = plan.drift;
   // Other plans have their moves among the changes.
@@ -93,15 +95,16 @@ void add_review_changes(Review& review, const runtime::Plan& plan, runtime::Regi
     std::erase_if(drift, [](const runtime::InstanceChange& change) {
       return change.action == runtime::Action::NoOp || only_emptiness_changes(change);
     });
-  for (runtime::ListedChange& change : runtime::list_changes(plan, drift, runtime::ReasonDetail::Full)) {
-    const std::string diff = listed_diff(plan, change, options);
+  for (runtime::ListedChange& change : runtime::list_changes(published, drift, runtime::ReasonDetail::Full)) {
+    const std::string diff = listed_diff(published, change, options);
     review.changes.push_back({std::move(change.row), uncolored_lines(diff)});
   }
   for (const runtime::InstanceChange& change : plan.changes)
     if (!change.is_news() && change.address.resource.mode == ResourceMode::Managed) ++review.unchanged;
 }
 
-void add_review_warnings(Review& review, const runtime::Plan& plan) {
+void add_review_warnings(Review& review, const runtime::PublishedPlan& published) {
+  const runtime::Plan& plan = published.whole();
   auto warn = [&](std::string sentence, std::string_view detail = {}) {
     review.warnings.push_back({std::move(sentence), runtime::visible_line(detail)});
   };
@@ -133,23 +136,27 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
   for (const runtime::InstanceChange& change : plan.changes)
     if (runtime::destroys_imported(change))
       warn("This plan imports an object and then destroys it:", change.address.to_string());
+  const auto shown = [&](const std::string& text) { return published.message(text); };
   for (const runtime::CheckRecord& check : plan.checks)
     for (const runtime::CheckObject& object : check.objects)
       if ((object.status == runtime::CheckStatus::Fail || object.status == runtime::CheckStatus::Error) &&
           (check.kind == runtime::CheckKind::Check || !has_errors))
         warn(object.status == runtime::CheckStatus::Fail ? "A condition failed:" : "A condition has an error:",
              fmt::format("{}{}{}", object.address, object.messages.empty() ? "" : ": ",
-                         fmt::join(object.messages, "; ")));
+                         llvm::join(llvm::map_range(object.messages, shown), "; ")));
 }
 
-runtime::PreflightResults findings_first(runtime::PreflightResults results) {
+runtime::PreflightResults findings_first(const runtime::PublishedPlan& plan) {
+  runtime::PreflightResults results = plan.whole().preflight;
   using Status = runtime::PreflightStatus;
   constexpr std::array kOrder = {Status::Failed, Status::Warned, Status::NotChecked, Status::Waiting, Status::Passed};
   std::stable_sort(results.checks.begin(), results.checks.end(), [&](const auto& a, const auto& b) {
     return std::ranges::find(kOrder, a.status) < std::ranges::find(kOrder, b.status);
   });
-  for (runtime::PreflightResult& result : results.checks)
+  for (runtime::PreflightResult& result : results.checks) {
+    result.message = plan.message(result.message);
     for (std::string* text : {&result.address, &result.rule, &result.message}) *text = runtime::visible_line(*text);
+  }
   return results;
 }
 
@@ -186,22 +193,8 @@ void add_stored_secrets(Review& review, const runtime::Plan& plan, provider::Reg
   }
 }
 
-// A path into a withheld map would name its key.
-void shorten_replace_paths(runtime::Plan& plan) {
-  for (runtime::InstanceChange& change : plan.changes) {
-    if (change.replace_paths.empty()) continue;
-    const runtime::InstanceChange shown = as_published(plan, change, false);
-    for (Path& path : change.replace_paths)
-      for (size_t length = 1; length < path.size(); ++length)
-        for (const Value* side : {&shown.before, &shown.after})
-          if (const Value* part = runtime::follow_path(*side, std::span(path).first(length));
-              part != nullptr && any(part->marks()))
-            path.resize(length);
-  }
-}
-
-void redact_instance_keys(Review& review, const std::vector<std::string>& keys) {
-  const auto redact = [&](auto&... texts) { ((texts = runtime::without_keys(std::move(texts), keys)), ...); };
+void redact_instance_keys(Review& review, const runtime::PublishedPlan& plan) {
+  const auto redact = [&](auto&... texts) { ((texts = plan.without_keys(std::move(texts))), ...); };
   for (ReviewChange& change : review.changes) {
     redact(change.address, change.block);
     for (std::string& reason : change.reasons) redact(reason);
@@ -250,17 +243,11 @@ size_t Review::count(runtime::RowKind kind) const {
   return static_cast<size_t>(std::ranges::count(changes, kind, &ReviewChange::kind));
 }
 
-Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
+Review review_plan(const runtime::PublishedPlan& published, runtime::RegistrySchemas& schemas) {
+  const runtime::Plan& plan = published.whole();
+  const runtime::Redactions& redactions = published.redactions();
+  PRAVOC_CHECK(redactions.is_present);
   Review review;
-  runtime::Redactions& redactions = plan.review.redactions;
-  if (!redactions.is_present) {
-    runtime::SecretFlow flow;
-    flow.is_traced = false;
-    runtime::find_redactions(plan, flow, schemas.registry());
-    review.warnings.push_back({"An earlier release made this plan, so undeclared secrets were not traced.", ""});
-  }
-  runtime::redact_messages(plan);
-  shorten_replace_paths(plan);
   add_stored_secrets(review, plan, schemas.registry());
   review.withheld_secrets = redactions.secrets;
   review.withheld_old_values = redactions.old_values;
@@ -276,14 +263,15 @@ Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   review.workspace = runtime::visible_line(plan.workspace);
   review.created = runtime::visible_line(plan.created);
   review.specification = is_cue(plan.addresses());
-  review.preflight = findings_first(plan.preflight);
-  add_review_warnings(review, plan);
-  add_review_changes(review, plan, schemas);
-  redact_instance_keys(review, redactions.keys);
+  review.preflight = findings_first(published);
+  add_review_warnings(review, published);
+  add_review_changes(review, published, schemas);
+  redact_instance_keys(review, published);
   return review;
 }
 
-std::vector<ReviewChange> review_drift(const runtime::Plan& plan, const std::vector<runtime::InstanceChange>& drift,
+std::vector<ReviewChange> review_drift(const runtime::PublishedPlan& plan,
+                                       const std::vector<runtime::InstanceChange>& drift,
                                        runtime::RegistrySchemas& schemas) {
   Review review;
   for (runtime::ListedChange& listed : runtime::list_changes(plan, drift, runtime::ReasonDetail::Brief)) {
@@ -294,9 +282,9 @@ std::vector<ReviewChange> review_drift(const runtime::Plan& plan, const std::vec
     for (size_t i = 0; i < change.after.length(); ++i)
       if (!change.after.element(i).equals_raw(change.before.element(i)))
         row.drifted.emplace_back(change.after.key(i).view());
-    row.diff = uncolored_lines(runtime::change_diff(as_published(plan, change, true), diff_options(plan, schemas)));
+    row.diff = uncolored_lines(runtime::change_diff(plan, change, true, diff_options(plan.whole(), schemas)));
   }
-  redact_instance_keys(review, plan.review.redactions.keys);
+  redact_instance_keys(review, plan);
   return std::move(review.changes);
 }
 

@@ -100,14 +100,14 @@ struct Review {
 };
 
 void add_review_findings(Review& review, const std::vector<runtime::PlanFinding>& findings);
-// Redacts `plan`, which must not be applied or saved afterwards.
-Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas);
+Review review_plan(const runtime::PublishedPlan& published, runtime::RegistrySchemas& schemas);
 // The rows of some objects of the plan's drift, in which some attributes may have their old values again.
-std::vector<ReviewChange> review_drift(const runtime::Plan& plan, const std::vector<runtime::InstanceChange>& drift,
+std::vector<ReviewChange> review_drift(const runtime::PublishedPlan& plan,
+                                       const std::vector<runtime::InstanceChange>& drift,
                                        runtime::RegistrySchemas& schemas);
 
 // Compiles the working directory, since a saved plan holds no source.
-void add_review_sources(Review& review, const runtime::Plan& plan, provider::Registry& providers);
+void add_review_sources(Review& review, const runtime::PublishedPlan& published, provider::Registry& providers);
 
 std::string review_html(const Review& review);
 std::string review_markdown(const Review& review);

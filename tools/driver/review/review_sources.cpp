@@ -10,7 +10,7 @@
 #include "runtime/exec/core/order.h"
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plugins.h"
-#include "runtime/show/publication.h"
+#include "runtime/show/published_plan.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/compile/encryption_facts.h"
@@ -137,7 +137,8 @@ void add_review_secrets(Review& review, Compilation& compilation, const Lifetime
 
 }  // namespace
 
-void add_review_sources(Review& review, const runtime::Plan& plan, provider::Registry& providers) {
+void add_review_sources(Review& review, const runtime::PublishedPlan& published, provider::Registry& providers) {
+  const runtime::Plan& plan = published.whole();
   // The run has failed before it could plan anything.
   if (plan.source_digest.empty()) return;
   const std::unique_ptr<SchemaSource> schemas = runtime::live_schemas(providers);

@@ -49,9 +49,15 @@ runtime::PlanSources text_of_sources(const runtime::Plan& plan, ProviderSchemas&
 
 void show_review(runtime::Plan plan, const ShowOptions& options, ProviderSchemas& schemas, Session& session) {
   if (session.add_providers) session.add_providers(schemas.providers);
-  driver::Review review = driver::review_plan(plan, schemas.registry);
+  const bool is_traced = plan.review.redactions.is_present;
+  if (runtime::SecretFlow none; !is_traced) runtime::find_redactions(plan, none, schemas.providers);
+  const runtime::PublishedPlan published(plan, runtime::View::Review);
+  driver::Review review = driver::review_plan(published, schemas.registry);
+  if (!is_traced)
+    review.warnings.insert(review.warnings.begin(),
+                           {"An earlier release made this plan, so undeclared secrets were not traced.", ""});
   if (options.markdown) return session.out().write_verbatim(driver::review_markdown(review));
-  driver::add_review_sources(review, plan, schemas.providers);
+  driver::add_review_sources(review, published, schemas.providers);
   if (!review.missing_sources.empty()) session.err().write(fmt::format("warning: {}\n", review.missing_sources));
   session.out().write_verbatim(driver::review_html(review));
 }
@@ -114,7 +120,6 @@ void run_show(const ShowOptions& options, Session& session) {
     if (options.plan || runtime::looks_like_plan(*text) || runtime::is_plan_of_terraform(*text)) {
       std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags);
       report_faults(session, diags);
-      if (plan && session.display.summary && !options.json && !session.json_into) runtime::redact_messages(*plan);
       if (!plan) return;
       print_json(session, options.json,
                  [&] { return runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)); });

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "ir/program/language_traits.h"
-#include "runtime/show/publication.h"
 #include "runtime/show/summary_text.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
@@ -25,13 +24,13 @@ void show_plan(const runtime::Plan& plan, runtime::RenderOptions options, Sessio
       options.relevant = &relevant;
     }
   const auto render = session.display.summary ? runtime::render_summary : runtime::render_plan;
+  const runtime::PublishedPlan published(plan, options.show_sensitive    ? runtime::View::Sensitive
+                                               : session.display.summary ? runtime::View::Review
+                                                                         : runtime::View::Text);
   bool withholds = false;
-  render(plan, options, [&](std::string_view part) {
-    if (options.show_sensitive) return session.out().write(part);
-    std::string text = runtime::with_redacted_messages(plan, std::string(part));
-    if (session.display.summary) text = runtime::without_keys(std::move(text), plan.review.redactions.keys);
-    withholds |= !plan.review.in_text.values.empty() && text.find("(withheld ") != std::string::npos;
-    session.out().write(text);
+  render(published, options, [&](std::string_view part) {
+    withholds |= !published.redactions().values.empty() && part.find("(withheld ") != std::string::npos;
+    session.out().write(part);
   });
   if (withholds) session.out().write("\nThe withheld values come from sensitive ones; -show-sensitive shows them.\n");
   // Tools parse Terraform's text, and a repository with one root and one workspace needs neither name.

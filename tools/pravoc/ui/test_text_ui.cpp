@@ -85,7 +85,8 @@ class TextTestUi : public TestUi {
     const runtime::RenderOptions options{out_.color(), out_.width(), &schemas};
     std::string text;
     if (products.plan != nullptr)
-      runtime::render_plan(*products.plan, options, [&](std::string_view part) { text += part; });
+      runtime::render_plan({*products.plan, runtime::View::Text}, options,
+                           [&](std::string_view part) { text += part; });
     else
       text = runtime::render_state(*products.state, schemas, options);
     products.secrets->hide(text);

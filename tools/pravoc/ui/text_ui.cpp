@@ -4,7 +4,7 @@
 
 #include "ir/base/duration.h"
 #include "ir/base/environment.h"
-#include "runtime/show/publication.h"
+#include "runtime/plan/secret_flow.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 #include "tools/pravoc/terminal/program_name.h"
@@ -159,7 +159,7 @@ void TextUi::approved(const runtime::Plan& plan) {
           runtime::is_replace(change.action) && runtime::is_destroy(change.action) && !change.keeps_deposed ? 2 : 1;
   for (const runtime::InstanceChange& change : plan.changes) {
     if (plan.review.in_text.values.empty() && plan.review.unmarked_secrets.empty()) break;
-    if (as_published(plan, change, false, runtime::View::Text).before.bits() != change.before.bits() ||
+    if (runtime::PublishedPlan(plan, runtime::View::Text).shown(change).before.bits() != change.before.bits() ||
         runtime::hides_declared(plan.review.hidden_of_object(change.address.to_string())))
       secret_ids_.insert(change.address);
   }
