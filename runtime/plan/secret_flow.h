@@ -20,10 +20,11 @@ inline constexpr std::string_view kDecodedLine = "(decoded)\n";
 
 struct SecretFlow {
   bool has_guesses = true;  // false if only declared sources count
+  bool is_of_text = false;  // of a run, which shows what has passed `nonsensitive`
   TextSet secrets;          // the strings and numbers that are secrets, or are computed from one
   TextSet foreign;          // those that another root has declared
   TextSet released;         // by `nonsensitive`
-  TextSet keys;             // of instances that a secret may have named
+  TextSet keys;             // of instances that a declared secret may have named
   // For some of `secrets`: what the same template or encoding gives with kWithheldText for each secret operand.
   std::map<std::string, std::string, std::less<>> outlines;
   // By address, the arguments of an instance or the value of an output, as objects and tuples whose secret parts are

@@ -42,7 +42,7 @@ void replace_hidden(std::string& text, const std::vector<bool>& hidden, std::str
 
 }  // namespace
 
-std::vector<Str> secret_texts(std::span<const Value> values) {
+std::vector<Str> secret_texts(std::span<const Value> values, bool with_keys) {
   std::vector<Str> out;
   for (const Value& value : values) {
     if (!any(value.deep_marks())) continue;
@@ -61,7 +61,7 @@ std::vector<Str> secret_texts(std::span<const Value> values) {
       }
       if (!part->is_compound()) continue;
       for (const Value& element : part->elements()) todo.emplace_back(&element, marked);
-      if (marked && part->is_keyed())
+      if (with_keys && marked && part->is_keyed())
         for (const Str& key : part->keys().all())
           if (key.size() >= kShortestSecret && !is_common_word(key)) out.push_back(key);
     }

@@ -16,7 +16,7 @@ namespace pravo::runtime {
 
 // Texts of marked strings and numbers in these values. Very short ones would be found everywhere, and say nothing.
 // They are the values' own buffers, not copies that nobody overwrites.
-std::vector<Str> secret_texts(std::span<const Value> values);
+std::vector<Str> secret_texts(std::span<const Value> values, bool with_keys = true);
 
 // A secret may be a text around another (a script with a password in it), of which somebody quotes a piece. So pieces
 // are hidden like the whole, however they are encoded (runtime/redact/readings.h). Coincidences stay

@@ -158,7 +158,6 @@ class PlanRedactor {
     if (!is_configured) return add_old_keys(change.address, old);
     std::vector<Value> positions;
     for (int64_t position = 0; const std::string_view key : instance_keys(change.address)) {
-      if (flow_.secrets.contains(key) && !passes::is_identifier_text(key)) flow_.keys.emplace(key);
       if (!key.empty() && flow_.keys.contains(key)) positions.push_back(Value::number(position));
       ++position;
     }
@@ -169,13 +168,8 @@ class PlanRedactor {
   void add_old_keys(const InstanceAddress& address, const Value& record) {
     const Value* positions = record.kind() == ValueKind::Object ? record.find(kKeysMember) : nullptr;
     const std::vector<std::string_view> keys = instance_keys(address);
-    for (size_t i = 0; i < keys.size(); ++i) {
-      const bool was_hidden = positions != nullptr && positions->is_compound() &&
-                              std::ranges::count(positions->elements(), std::to_string(i), scalar_text) > 0;
-      if (was_hidden || holds_declared(keys[i]) ||
-          (record.kind() != ValueKind::Object && secrets_.copies.find(keys[i]) != nullptr))
-        flow_.keys.emplace(keys[i]);
-    }
+    for (size_t i = 0; positions != nullptr && positions->is_compound() && i < keys.size(); ++i)
+      if (std::ranges::count(positions->elements(), std::to_string(i), scalar_text) > 0) flow_.keys.emplace(keys[i]);
   }
 
   void add_output(const OutputChange& change) {
@@ -212,9 +206,9 @@ MessageRedactor::MessageRedactor(const SecretFlow& flow, std::vector<std::string
 }
 
 std::string MessageRedactor::shown(std::string text, std::string_view address) const {
-  const Str block(address.substr(0, address.find('[')));
+  const Str readable[] = {Str(address.substr(0, address.find('['))), Str(without_keys(std::string(address), keys_))};
   text = without_keys(std::move(text), keys_);
-  filter_.hide(text, kWithheldText, {&block, block.empty() ? 0U : 1U});
+  filter_.hide(text, kWithheldText, {readable, address.empty() ? 0U : 2U});
   return text;
 }
 
@@ -227,7 +221,7 @@ Diagnostic MessageRedactor::shown(Diagnostic d) const {
   d.help = shown(d.help, d.address);
   for (DiagnosticNote& note : d.notes) note.message = shown(note.message, d.address);
   for (TraceStep& step : d.trace) step.message = shown(step.message, d.address);
-  d.address = shown(d.address, d.address);
+  d.address = without_keys(d.address, keys_);
   return d;
 }
 

@@ -45,8 +45,8 @@ class Records(Reviewed):
         self.write("b.tf", data("b", "input = terraform_data.a.output"))
         self.assertIn("terraform_data.b", self.comment(TF_VAR_db_password="rotated since"))
 
-    def test_a_secret_key_and_a_copy_that_only_the_apply_computes(self):
-        self.write(PASSWORD + data("a", "for_each = toset([var.db_password])") + data("b", "input = var.db_password") +
+    def test_a_copy_that_only_the_apply_computes(self):
+        self.write(PASSWORD + data("b", "input = var.db_password") +
                    data("c", "input = base64gzip(terraform_data.b.output)"))
         self.apply()
         self.write("")
@@ -252,7 +252,8 @@ class Sources(Reviewed):
         self.assertRegex(self.comment(), "(?s)4096.*alice")
 
     def test_a_secret_key_in_a_summary(self):
-        self.write(PASSWORD + data("a", "for_each = toset([var.db_password])"))
+        self.write(data("a", "for_each = toset([nonsensitive(var.db_password)])") +
+                   'variable "db_password" { sensitive = true }')
         self.comment()
         self.assertIn('terraform_data.a["..."]', self.out("show", "-summary", "saved"))
 

@@ -30,9 +30,9 @@ class Published(ProjectCase):
 
     def test_a_guess_changes_only_the_review(self):
         self.write(PASSWORD + data("a", 'input = [issensitive(var.db_password), "pg://u:${var.db_password}@db"]') +
-                   data("b", 'for_each = toset([var.db_password, "guest"])') + 'output "o" { value = var.db_password }')
+                   'output "o" { value = var.db_password }')
         comment = self.comment()
-        for text in ('"pg://u:(withheld 1)@db"', 'b["..."]', 'b["guest"]', "3 as likely secrets"):
+        for text in ('"pg://u:(withheld 1)@db"', "2 as likely secrets"):
             self.assertIn(text, comment)
         self.assertIn(SECRET, self.out("show", "saved"))
         self.pravoc("apply", "saved")

@@ -98,9 +98,9 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
       is_foreign = is_foreign || foreign_.find(scalar_text(part)) != nullptr;
       return !is_foreign;
     });
-    if (is_foreign && has_guesses()) return *operands[0];
+    if (is_foreign && !flow_.is_of_text) return *operands[0];
     // The text of a plan shows it, as Terraform's does.
-    if (!has_guesses()) marker_.release(value);
+    if (flow_.is_of_text) marker_.release(value);
   }
   if (any(value.marks()) && value.is_compound() && (inst.kind == OpKind::Call || inst.kind == OpKind::Convert))
     for (const Value* operand : operands) add_neighbours(*operand, false);
@@ -120,7 +120,9 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
 
 void SecretRecorder::add_declared(const Value& value) {
   if (!needs_declared_ || !any(value.deep_marks())) return;
-  for (const Str& text : secret_texts({&value, 1})) foreign_.add(Value::string(text), std::string(text.view()));
+  // Without the keys, since `nonsensitive(keys(...))` is how a sensitive map gives the names of instances.
+  for (const Str& text : secret_texts({&value, 1}, /*with_keys=*/false))
+    foreign_.add(Value::string(text), std::string(text.view()));
 }
 
 Value SecretRecorder::mark_foreign(const Value& value) {

@@ -294,7 +294,14 @@ class SecretTrace final : private EffectSource {
 std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts, bool with_guesses) {
   auto flow = std::make_shared<SecretFlow>();
   flow->has_guesses = with_guesses;
+  flow->is_of_text = !with_guesses;
   SecretTrace(parts, *flow).run();
+  if (!with_guesses || flow->keys.empty()) return flow;
+  // A reviewer must know which object is destroyed, so no guess hides a key.
+  SecretFlow declared;
+  declared.has_guesses = false;
+  SecretTrace(parts, declared).run();
+  flow->keys = std::move(declared.keys);
   return flow;
 }
 
