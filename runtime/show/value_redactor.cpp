@@ -102,13 +102,32 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
       has_secrets_(any(change_.config.deep_marks() | change_.record.deep_marks())) {
   add_unmarked_texts(change_.config, configured_);
   for (const Str& text : change_.received) own_.add(Value::string(text));
+  change_.before = with_open_documents(change_.before, true);
+  change_.after = with_open_documents(change_.after, change_.is_drift);
   if (!change_.is_drift && !change_.before.is_null()) add_unmarked_texts(change_.after, kept_);
   for (const Value* side : {&change_.before, &change_.after})
     for (size_t i = 0; any(side->deep_marks()) && side->is_keyed() && i < side->length(); ++i)
       if (any(side->element(i).deep_marks()) && !passes::is_plain_parameter(change_.type, *side, side->key(i))) {
         const Value secret = without_schema_names(side->element(i), type_of_element(change_.schema_type, *side, i));
-        for (const Str& text : secret_texts({&secret, 1})) own_.add(Value::string(text));
+        for (const Str& text : secret_texts({&secret, 1}))
+          if (!opened_.contains(text.view())) own_.add(Value::string(text));
       }
+}
+
+// The configuration or the record says where the secrets are in them, as it does for guessed ones.
+Value ValueRedactor::with_open_documents(const Value& side, bool is_old) {
+  if (!guesses_ || !has_secrets_ || !any(side.deep_marks()) || (is_old && change_.record.is_null())) return side;
+  return side.transform([&](std::span<const PathStep> path, const Value& part) {
+    if (!any(part.marks()) || path.empty() || (part.kind() != ValueKind::String && !part.is_unknown())) return part;
+    Place place = at_attribute(path[0].name, is_old);
+    for (const PathStep& step : path.subspan(1))
+      if (step.kind != PathStep::Kind::Index) place = at_key(place, step.name);
+    if (place.was_public || std::ranges::all_of(place.given, is_wholly_withheld)) return part;
+    // The elements of a list share their place, so nothing tells which of them is a secret as a whole.
+    if (path.back().kind == PathStep::Kind::Index && std::ranges::any_of(place.given, is_wholly_withheld)) return part;
+    opened_.insert(scalar_text(part));
+    return part.without_marks(MarkSet::Sensitive);
+  });
 }
 
 std::pair<Value, Value> ValueRedactor::redact() {
@@ -195,7 +214,14 @@ bool ValueRedactor::has_secret_keys(const Value& value, const Place& place) cons
 Value ValueRedactor::part(const Value& value, const Place& place) {
   if (any(value.marks())) return value;
   if (value.is_unknown() && is_recording_ && !place.given.empty()) return outlines_of(place.given);
-  if (!value.is_compound()) return scalar(value, place);
+  if (!value.is_compound()) {
+    const Value shown = scalar(value, place);
+    const bool hides_nothing =
+        scalar_text(shown).find(kWithheldText.substr(0, kWithheldText.size() - 1)) == std::string::npos;
+    return hides_nothing && value.is_known() && !place.given.empty() && opened_.contains(scalar_text(value))
+               ? value.with_marks(MarkSet::Sensitive)
+               : shown;
+  }
   if (has_secret_keys(value, place)) return withhold(value, place);
   std::vector<Value> parts;
   parts.reserve(value.length());

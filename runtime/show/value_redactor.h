@@ -61,6 +61,7 @@ class ValueRedactor {
     bool was_public = false;  // by the record, but the configuration now has a secret here
   };
 
+  Value with_open_documents(const Value& side, bool is_old);
   Place at_key(const Place& outer, std::string_view key) const;
   Place at_attribute(std::string_view name, bool is_old) const;
   Value object(const Value& value, bool is_old);
@@ -86,6 +87,7 @@ class ValueRedactor {
   bool is_vouched_ = false;       // for the current attribute
   TextSet configured_;            // the texts that the configuration gives without a mark
   TextSet beside_;                // those of the current attribute, and those of its record
+  TextSet opened_;                // documents that are marked only because of a secret inside
   TextSet kept_;                  // the texts of the new side
   SecretCopies own_{kOwnObject};  // the secrets that this object has got
   TextSet old_secrets_;

@@ -91,6 +91,9 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
   const Inst& inst = body.inst(id);
   // Else all that `var.password == null` selects would be withheld.
   if (value.kind() == ValueKind::Bool) return value.without_marks(MarkSet::Sensitive);
+  const bool is_passed_on = inst.kind == OpKind::Output && &body != &program_.body(ModuleId(0));
+  if (any(inst.marks) && (inst.kind == OpKind::MarkAdd || inst.kind == OpKind::Variable || is_passed_on))
+    seal(value, true);
   if (inst.kind == OpKind::MarkRemove) {
     add_neighbours(value, true);
     bool is_foreign = false;
@@ -212,6 +215,23 @@ Value SecretRecorder::masked(const Value& value, bool is_marked) const {
   return Value::string(outline != flow_.outlines.end() ? std::string_view(outline->second) : kWithheldText);
 }
 
+void SecretRecorder::seal(const Value& value, bool is_marked) {
+  is_marked |= any(value.marks());
+  if (composed_.empty() || (!is_marked && !any(value.deep_marks()))) return;
+  for (size_t i = 0; value.is_compound() && i < value.length(); ++i) seal(value.element(i), is_marked);
+  if (!value.is_compound()) sealed_.insert(composed_.extract(scalar_text(masked(value, true))));
+}
+
+// Other outlines come from the shape or the origin of a text, and would show a part of a declared secret.
+bool SecretRecorder::hides_only_composed(const Value& value, bool is_marked) const {
+  is_marked |= any(value.marks());
+  if (!is_marked && !any(value.deep_marks())) return true;
+  if (value.is_compound())
+    return std::ranges::all_of(value.elements(), [&](const Value& one) { return hides_only_composed(one, is_marked); });
+  const std::string text = scalar_text(value);
+  return is_public(text) || scalar_text(masked(value, true)) == kWithheldText || is_composed(value);
+}
+
 // The apply will complete the text, and the record needs to know which parts of it are public.
 Value SecretRecorder::with_outline(const Inst& inst, ValueRefs operands, const Value& unknown) {
   const bool is_text = unknown.type().kind() == TypeKind::String ||
@@ -228,9 +248,15 @@ Value SecretRecorder::with_outline(const Inst& inst, ValueRefs operands, const V
 // It is computed without any secret, so it cannot disclose one.
 std::optional<std::string> SecretRecorder::outline_of(const Inst& inst, ValueRefs operands) {
   const auto function = inst.kind == OpKind::Call ? find_function(program_.text(NameId(inst.payload))) : std::nullopt;
+  const auto noted = [&](std::string outline) {
+    if (outline != kWithheldText && !sealed_.contains(outline) &&
+        std::ranges::all_of(operands, [&](const Value* one) { return hides_only_composed(*one); }))
+      composed_.insert(outline);
+    return outline;
+  };
   if (function == FunctionId::Base64encode || function == FunctionId::Base64gzip)
     if (const std::string script = scalar_text(masked(*operands[0])); script.find('\n') != std::string::npos)
-      return std::string(kDecodedLine) + script;
+      return noted(std::string(kDecodedLine) + script);
   const ResultContent content = function ? function_info(*function).content : ResultContent::Other;
   if (!is_template(inst) && content != ResultContent::Kept && content != ResultContent::Edited) return std::nullopt;
   std::vector<Value> arguments;
@@ -239,7 +265,7 @@ std::optional<std::string> SecretRecorder::outline_of(const Inst& inst, ValueRef
   const Result<Value> result =
       function ? call_function(*function, arguments, host_) : evaluate_plain_op(program_, inst, arguments);
   if (!result.ok() || result->kind() != ValueKind::String || any(result->marks())) return std::nullopt;
-  return has_guesses() ? without_secret_parts(result->as_string()) : std::string(result->as_string());
+  return noted(has_guesses() ? without_secret_parts(result->as_string()) : std::string(result->as_string()));
 }
 
 Value SecretRecorder::as_config(const Value& value) {

@@ -40,6 +40,10 @@ class SecretRecorder {
   std::vector<Str> secrets_in(const Value& value) const;
   // A provider has made the text from these secrets. The rest of it may be shown if it spells out all of them.
   void add_repetition(const std::string& text, std::span<const Str> secrets);
+  // Whether the configuration has put a text together from public parts and secrets, and nobody calls all of it secret.
+  bool is_composed(const Value& text) const { return composed_.contains(scalar_text(masked(text, true))); }
+  // The marked parts of the value are secrets as a whole.
+  void seal(const Value& value, bool is_marked = false);
   // In the form of SecretFlow::configs.
   Value as_config(const Value& value);
   // Adds the texts of its marked parts to the secrets.
@@ -53,6 +57,7 @@ class SecretRecorder {
   void add_outline(const std::string& text, const std::string& outline);
   void add_neighbours(const Value& value, bool is_released);
   Value masked(const Value& value, bool is_marked = false) const;
+  bool hides_only_composed(const Value& value, bool is_marked = false) const;
   Value with_outline(const Inst& inst, ValueRefs operands, const Value& unknown);
   std::optional<std::string> outline_of(const Inst& inst, ValueRefs operands);
 
@@ -62,6 +67,8 @@ class SecretRecorder {
   passes::SecretMarker marker_;
   TextSet constants_;
   TextSet sources_;     // secrets as a whole, which get no outline
+  TextSet composed_;    // outlines
+  TextSet sealed_;      // likewise
   TextSet neighbours_;  // marked only because a function has put them into one collection with a secret
   // The outlines of unknown strings, by the address of their refinements, which the value keeps alive.
   std::map<const Refinements*, std::pair<Value, std::string>> unknown_outlines_;

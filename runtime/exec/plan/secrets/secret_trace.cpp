@@ -16,29 +16,13 @@
 #include "runtime/exec/plan/parts/regular_files_host.h"
 #include "runtime/exec/plan/secrets/provider_results.h"
 #include "runtime/exec/plan/secrets/remote_secrets.h"
+#include "runtime/plan/rules.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
 
 namespace pravo::runtime {
 
 namespace {
-
-// An argument as it bears on the `planned` attribute, which may be null.
-Value argument_to_publish(const Value& argument, const Value* planned) {
-  if (planned == nullptr || planned->is_null()) return argument;
-  // Only the walk has had the value, so nothing is known of its sources.
-  if (!argument.is_wholly_known() && planned->is_wholly_known())
-    return argument.transform([](std::span<const PathStep>, const Value& part) {
-      return part.is_unknown() ? part.with_marks(MarkSet::Sensitive) : part;
-    });
-  // Declared marks are in the plan and in the state, and hide more narrowly.
-  const std::vector<Str> declared = secret_texts({planned, 1});
-  const auto is_declared = [&](const Str& text) { return llvm::is_contained(declared, text); };
-  if (declared.empty() || !std::ranges::all_of(secret_texts({&argument, 1}), is_declared)) return argument;
-  return argument.transform([](std::span<const PathStep>, const Value& part) {
-    return any(part.marks()) && part.is_known() ? Value::null(part.type()) : part;
-  });
-}
 
 class SecretTrace final : private EffectSource {
  public:
@@ -155,8 +139,51 @@ class SecretTrace final : private EffectSource {
       if (result.pending() && !interpreter_.waiting().empty())
         llvm::append_range(stack, interpreter_.waiting());
       else
-        instance.config = value_of(result);
+        seal(resource_schema(with_.registry, program_, instance.module->body().resources[instance.resource]),
+             instance.config.emplace(value_of(result)));
     }
+  }
+
+  // A document stays hidden as a whole if the provider calls its argument sensitive.
+  void seal(const Schema* schema, const Value& config) {
+    if (schema != nullptr) seal(schema->block, config);
+  }
+  // The schema has not been applied, so a single block is still a list.
+  void seal(const SchemaBlock& block, const Value& config) {
+    for (size_t i = 0; config.is_compound() && any(config.deep_marks()) && i < config.length(); ++i) {
+      const std::string_view name = config.is_keyed() ? config.key(i).view() : "";
+      const SchemaAttribute* attribute = block.attribute(name);
+      if (attribute == nullptr)
+        seal(block.block(name) != nullptr ? block.block(name)->block : block, config.element(i));
+      else if (attribute->sensitive)
+        recorder_.seal(config.element(i), true);
+      else if (attribute->nested != nullptr)
+        seal(attribute->nested->block, config.element(i));
+    }
+  }
+
+  // An argument as it bears on the `planned` attribute, which may be null.
+  Value argument_to_publish(const Value& argument, const Value* planned) const {
+    if (planned == nullptr || planned->is_null()) return argument;
+    // Only the walk has had the value, so nothing is known of its sources.
+    if (!argument.is_wholly_known() && planned->is_wholly_known() && !any(planned->deep_marks()))
+      return argument.transform([](std::span<const PathStep>, const Value& part) {
+        return part.is_unknown() ? part.with_marks(MarkSet::Sensitive) : part;
+      });
+    if (!any(planned->deep_marks())) return argument;
+    const bool is_untraced = planned->is_wholly_known();
+    // The marks of the plan and the state hide a whole secret more narrowly than the record could.
+    const std::vector<Str> declared = secret_texts({planned, 1});
+    const auto is_declared = [&](const Str& text) { return llvm::is_contained(declared, text); };
+    const bool has_only_declared = !declared.empty() && std::ranges::all_of(secret_texts({&argument, 1}), is_declared);
+    return argument.transform([&](std::span<const PathStep> path, const Value& part) {
+      const Value* in_plan = follow_path(*planned, path);
+      if (part.is_unknown() && is_untraced) return Value::unknown(part.type()).with_marks(MarkSet::Sensitive);
+      if (!any(part.marks()) || (flow_.has_guesses && recorder_.is_composed(part))) return part;
+      if (has_only_declared && part.is_known()) return Value::null(part.type());
+      const bool is_whole = flow_.has_guesses && (in_plan == nullptr || any(in_plan->marks()));
+      return is_whole ? Value::unknown(part.type()).with_marks(MarkSet::Sensitive) : part;
+    });
   }
 
   void add_config(const InstanceAddress& address, const Value& planned, bool is_configured) {
