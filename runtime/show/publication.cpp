@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <llvm/ADT/STLExtras.h>
+#include <llvm/Support/SaveAndRestore.h>
 
 #include "ir/program/address_syntax.h"
 #include "ir/value/json_codec.h"
@@ -43,11 +44,7 @@ class PlanRedactor {
 
   const TextSet& old_secrets() const { return old_secrets_; }
 
-  bool holds_declared(std::string_view text) {
-    if (!is_review() || text.empty()) return false;
-    if (!declared_) declared_.emplace(declared_secrets(plan_, schemas_.registry()));
-    return declared_->find(text) != nullptr;
-  }
+  bool holds_declared(std::string_view text) { return seeks_declared_ && !text.empty() && declared().is_in(text); }
 
   void run() {
     for (const InstanceChange& change : plan_.changes) add_object(change, false);
@@ -66,8 +63,12 @@ class PlanRedactor {
  private:
   using Attributes = std::vector<std::pair<Str, Value>>;
 
-  // Only a review looks for copies of all sensitive values of the plan.
   bool is_review() const { return out_ == &plan_.review.redactions; }
+
+  const SecretCopies& declared() {
+    if (!declared_) declared_.emplace(declared_secrets(plan_, schemas_.registry()));
+    return *declared_;
+  }
 
   void add_messages() {
     // Most plans have no such text.
@@ -90,7 +91,7 @@ class PlanRedactor {
   bool needs_search(const Value& before, const Value& after, bool is_news) const {
     // An apply must record the copies of an object's own secrets, whether or not its plan was published.
     if (out_ == nullptr) return is_news && any(after.deep_marks());
-    return is_news && (flow_.has_guesses || repeats_own_secret(before) || repeats_own_secret(after));
+    return is_news && (flow_.has_guesses || seeks_declared_ || repeats_own_secret(before) || repeats_own_secret(after));
   }
 
   Value config_of(const std::string& address) const {
@@ -132,6 +133,9 @@ class PlanRedactor {
   }
 
   void add_object(const InstanceChange& change, bool is_drift) {
+    // The text of a destroy prints every attribute, also those that no earlier plan has shown.
+    const llvm::SaveAndRestore seeks(
+        seeks_declared_, is_review() || (out_ != nullptr && change.action == Action::Delete && !declared().empty()));
     const InstanceObject* prior = prior_object(plan_, change);
     const std::string_view stored = prior == nullptr ? std::string_view() : prior->hidden;
     const bool hid_something = flow_.has_guesses ? stored.size() > kNothingHidden.size() : hides_declared(stored);
@@ -142,7 +146,7 @@ class PlanRedactor {
     ValueRedactor::Change sides{change.before, change.after, config_of(address), old, resource.type,
                                 resource.name, is_drift};
     if (const auto found = flow_.received.find(address); found != flow_.received.end()) sides.received = found->second;
-    if (is_review() && change.is_news() && !old.is_null() && !drifted_.contains(change.address))
+    if (seeks_declared_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address))
       if (const Schema* schema = schemas_.schema(change.provider, resource, change.before))
         sides.unchanged = &schema->block;
     if (any(change.before.deep_marks() | change.after.deep_marks()))
@@ -192,6 +196,7 @@ class PlanRedactor {
   TextSet old_secrets_;
   RegistrySchemas schemas_;
   std::optional<SecretCopies> declared_;
+  bool seeks_declared_ = is_review();  // copies of all sensitive values of the plan
   std::set<InstanceAddress> drifted_;
 };
 

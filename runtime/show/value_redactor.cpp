@@ -190,7 +190,8 @@ Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
       !configured_.contains(scalar_text(object.element(index))))
     place.suspicion = passes::Suspicion::Token;
   const SchemaAttribute* schema = change_.unchanged == nullptr ? nullptr : change_.unchanged->attribute(name);
-  is_vouched_ = place.is_old && !change_.record.is_null() && schema != nullptr && !schema->computed;
+  is_vouched_ = (place.is_old && !change_.record.is_null() && schema != nullptr && !schema->computed) ||
+                (!guesses_ && identifies_object(name));
   const bool is_blind_destroy = change_.record.is_null() && change_.after.is_null() && !change_.type.empty();
   place.is_doubted = is_blind_destroy ? !identifies_object(name) : change_.is_foreign && passes::names_script(name);
   const Value* planned = change_.after.is_keyed() ? change_.after.find(name) : nullptr;
