@@ -92,8 +92,9 @@ struct InstanceChange {
   // provider has set. The apply evaluates nothing then (docs/decisions/invariant-values.md).
   std::optional<std::vector<Str>> computed;
 
-  std::string cause;           // of a replacement, in one line without values; empty: `reason` says it all
-  bool unread = false;         // the record has stood in for the object
+  std::vector<std::string> write_only;  // the arguments that it sends, as "block.name"
+  std::string cause;                    // of a replacement, in one line without values; empty: `reason` says it all
+  bool unread = false;                  // the record has stood in for the object
   bool keeps_deposed = false;  // of CreateThenDelete: deferred objects use the old one, so a later round destroys it
 
   bool has_moved() const { return !previous_address.empty(); }

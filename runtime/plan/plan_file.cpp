@@ -118,6 +118,7 @@ void append_change(std::string& out, std::string_view kind, const InstanceChange
   }
   if (!change.planned_private.empty()) record.text("private", to_base64(change.planned_private));
   if (change.computed) record.texts_or_none("computed", *change.computed);
+  record.texts("write_only", change.write_only);
   record.text("cause", change.cause);
   record.flag("unread", change.unread);
   record.flag("keeps_deposed", change.keeps_deposed);

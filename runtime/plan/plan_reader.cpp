@@ -348,6 +348,8 @@ class PlanParser {
         read_elements(reader_, [&] { change.computed->emplace_back(read_text(reader_)); });
       } else if (key == "cause") {
         change.cause = read_text(reader_);
+      } else if (key == "write_only") {
+        read_elements(reader_, [&] { change.write_only.emplace_back(read_text(reader_)); });
       } else if (key == "unread") {
         change.unread = read_flag(reader_);
       } else if (key == "keeps_deposed") {

@@ -127,6 +127,8 @@ std::string changed_attribute_names(const InstanceChange& change) {
     else
       names.push_back(written_key(name));
   }
+  for (const std::string& name : change.write_only)
+    if (!forcing.contains(name)) names.push_back(visible_line(name) + " (write-only)");
   if (unknown > 0) names.push_back(fmt::format("{} known after apply", unknown));
   return fmt::format("{}", fmt::join(names, ", "));
 }

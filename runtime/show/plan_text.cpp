@@ -233,6 +233,12 @@ std::string change_body(const InstanceChange& change, const RenderOptions& optio
                                                     : options.schemas->schema(change.provider, change.address.resource,
                                                                               after.is_null() ? before : after);
   diff.block(schema == nullptr ? nullptr : &schema->block, &before, &after, 1, whole, style);
+  for (const std::string& name : change.write_only) {
+    tree.line(1, change.action == Action::Create ? Mark::Create : Mark::Update);
+    tree.text(visible_line(name));
+    diff.assign(0);
+    tree.text("(write-only attribute)");
+  }
   return std::move(tree).take();
 }
 

@@ -246,7 +246,8 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
   change.provider_key = with_.provider_of(instance.task).key;
   warn_of_surprising_change(with_, n, change, instance.config);
   if (instance.type.block.any_write_only)
-    sends_write_only_ |= write_only_mistakes_.check(n, change, instance.type.block, instance.config);
+    change.write_only = write_only_mistakes_.check(n, change, instance.type.block, instance.config);
+  sends_write_only_ |= !change.write_only.empty();
   const bool is_no_op = change.action == Action::NoOp;
   // What `-replace` names may be a no-op otherwise.
   if (!change.unread && change.reason != ActionReason::ReplaceByRequest)

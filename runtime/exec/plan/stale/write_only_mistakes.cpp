@@ -11,8 +11,8 @@
 
 namespace pravo::runtime {
 
-bool WriteOnlyMistakes::check(NodeIndex resource, const InstanceChange& change, const SchemaBlock& schema,
-                              const Value& config) {
+std::vector<std::string> WriteOnlyMistakes::check(NodeIndex resource, const InstanceChange& change,
+                                                  const SchemaBlock& schema, const Value& config) {
   const ResourceInfo& info = with_.graph.info(resource);
   const std::string address = change.address.to_string();
   const auto is_unset = [](const Value& object, const Path& path) {
@@ -23,11 +23,11 @@ bool WriteOnlyMistakes::check(NodeIndex resource, const InstanceChange& change, 
     if (reported_.emplace(resource, name + what).second)
       with_.diags.emit(info.range, diag::WriteOnlyMistake, name, address, what).address(address).help(std::move(help));
   };
-  bool sends_any = false;
+  std::vector<std::string> sent;
   for (const WriteOnlyArgument& argument : write_only_arguments(schema, config)) {
     if (is_unset(config, argument.path) || !sends(change, argument)) continue;
-    sends_any = true;
     const std::string name = argument_name(argument.path);
+    if (std::ranges::count(sent, name) == 0) sent.push_back(name);
     const std::string version = argument_name(argument.version);
     if (!version.empty() && is_unset(config, argument.version))
       warn(name, fmt::format("has no `{}`, so the provider may never send it", version),
@@ -43,7 +43,7 @@ bool WriteOnlyMistakes::check(NodeIndex resource, const InstanceChange& change, 
         warn(name, fmt::format("replaces the present secret with a new one from `{}`", with_.graph.address(source)),
              "clients that have the present secret lose access; to keep it, pass it in an ephemeral variable");
   }
-  return sends_any;
+  return sent;
 }
 
 }  // namespace pravo::runtime

@@ -12,8 +12,9 @@ class WriteOnlyMistakes {
  public:
   explicit WriteOnlyMistakes(const PlanParts& parts) : with_(parts) {}
 
-  // Returns whether the change sends such an argument.
-  bool check(NodeIndex resource, const InstanceChange& change, const SchemaBlock& schema, const Value& config);
+  // Returns InstanceChange::write_only.
+  std::vector<std::string> check(NodeIndex resource, const InstanceChange& change, const SchemaBlock& schema,
+                                 const Value& config);
 
  private:
   const PlanParts& with_;

@@ -71,7 +71,7 @@ def write_only_attributes(work: Directory) -> None:
     work.says("validate",
               "Success! 3 resources, 0 data sources, 3 ephemeral, 0 function calls, 2 outputs across 2 providers.\n")
     text = work.says("plan", "\n  +     private_key_pem_wo_version: 1\n", "Plan: 1 to add, 0 to change, 0 to destroy.")
-    expect("the plan has no line for the key", "private_key_pem_wo:" not in text, text)
+    expect("the plan only names the key", "private_key_pem_wo: (write-only attribute)\n" in text, text)
     apply(work, "-auto-approve", "1 added, 0 changed, 0 destroyed")
     record = "\tprivate_key_pem:            null\n\tprivate_key_pem_wo:         null\n\tprivate_key_pem_wo_version: 1\n"
     records = work.holders(record, "pravo.state")
