@@ -124,20 +124,21 @@ class Packages(Roots):
                 applied = self.json("state", "show", "-json", "app", "terraform_data.a")
                 self.assertIn(re.search(r"\d{19}", str(applied))[0], self.out("show", "changes"))
 
-    def test_a_time_stamp_does_not_hide_a_change_beside_it(self):
+    def test_the_approved_value_beside_a_time_stamp_is_applied(self):
         for value in "jsonencode(%s)", "sensitive(jsonencode(%s))":
-            for later, status in ("Kw82nVx5", "applied"), ("Zp47mTq9", "refused"):
+            for later in "Kw82nVx5", "Zp47mTq9":
                 self.fresh_directory()
                 self.write({"token": "Kw82nVx5", "app/old.tf": data("old"),
                             "app/prepare": """printf '{"t":"%s","v":"%s"}' $(date +%s%N) $(cat ../token)"""})
                 self.apply("./...")
-                command = "true '${%s}'" % (value % "data.external.p.result")
+                command = "echo '${%s}' > used" % (value % "data.external.p.result")
                 self.write("app/main.tf", block('data "external" "p"', 'program = ["sh", "prepare"]') +
                            data("a", runs(command)))
                 self.pravoc("init", "./...")
                 self.approve()
                 self.write("token", later)
-                self.assertEqual(self.deploy(code=None), {"app": status}, self.errors)
+                self.assertEqual(self.deploy(code=None), {"app": "applied"}, self.errors)
+                self.assertIn("Kw82nVx5", self.read("app/used"))
 
 
 if __name__ == "__main__":
