@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "ir/base/secret_names.h"
+#include "ir/value/with_elements.h"
+#include "passes/analysis/secret_uses.h"
 #include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/plan/secrets/write_only_arguments.h"
 #include "runtime/plan/rules.h"
@@ -20,6 +23,19 @@ Value stand_in(const SchemaBlock& schema) {
     attributes.emplace_back(Str(attribute.name), attribute.type.kind() == TypeKind::Number ? Value::number(int64_t{0})
                                                                                            : Value::string(kStandIn));
   return Value::object(std::move(attributes));
+}
+
+// An object that fills a secret argument is taken for a secret as a whole, although its `host` is none.
+Value with_open_settings(const Value& value, const Value& marked) {
+  if (any(value.marks()) || !any(marked.marks()) || !marked.is_keyed()) return marked;
+  std::vector<Value> members;
+  for (size_t i = 0; i < marked.length(); ++i) {
+    const Value& member = marked.element(i);
+    const bool is_setting = names_setting(marked.key(i)) || passes::names_context(marked.key(i).view());
+    members.push_back(
+        is_setting && !member.is_compound() ? member : with_open_settings(member, member.with_marks(marked.marks())));
+  }
+  return with_elements(marked.without_marks(), std::move(members));
 }
 
 }  // namespace
@@ -51,7 +67,7 @@ InterpreterOptions InputReplay::options() {
   if (withholds_) hide_ephemeral_inputs(program_, out);
   out.mark_value = [this](const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
     if (!is_generated_anew(program_, body.inst(id)))
-      return withholds_ ? recorder_.mark(body, id, operands, value) : value;
+      return withholds_ ? with_open_settings(value, recorder_.mark(body, id, operands, value)) : value;
     if (withholds_) return Value::unknown(Type::string()).with_marks(value.marks() | MarkSet::Sensitive);
     // The text that `bcrypt` hashes is an input.
     return operands.empty() ? Value::string(kStandIn) : *operands[0];
