@@ -129,7 +129,8 @@ def rotations(root):
                        store(RESULT, 'count = terraform.workspace == "a" ? 1 : 0'), store(f"substr({RESULT}, 0, 4)")):
         reason = "have to stay readable" if "sha256" in unreadable else "no secret store is certain"
         refuses(root, reason, BOTH + unreadable, ROTATE)
-    refuses(root, "`var.host`, whose change would rotate",
+    refuses(root, "`var.host`, whose change would rotate|to migrate by hand, replace `random_password.db` with an "
+            "ephemeral variable that has its value, use `",
             PASSWORD + 'variable "host" {}\n' + store(f"{RESULT}, host = var.host"), ROTATE)
     refuses(root, "every instance", PASSWORD.replace("length", "count = 2\n  length") +
             store("random_password.db[0].result"), ROTATE)
@@ -192,7 +193,7 @@ def sources_that_stay(root):
          BOTH.replace("length = 20", "length = 20\n  keepers = { a = 1 }\n  lifecycle { prevent_destroy = true }") +
          block("moved", "from = random_password.old", "to = random_password.db")),
         ("replace_triggered_by", BOTH + other("lifecycle { replace_triggered_by = [random_password.db] }")),
-        ("replaces the resource|to keep the value", BOTH + VERSION % RESULT),
+        ("replaces the resource|to migrate by hand", BOTH + VERSION % RESULT),
         ("a version of its own", BOTH + migrated(RESULT, name="b")),
         ("may be null", MODULE.replace("string", "string\n  default = null")),
         ("other arguments", block('data "aws_ssm_parameter" "p"', 'name = "p"') +

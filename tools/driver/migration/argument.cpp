@@ -59,11 +59,11 @@ class ArgumentMigrator {
     const InPlaceArgument* row = find_in_place_argument(program_.text(info_.type), argument_.path + argument_.name);
     const Item* stored = block->argument(argument_.name);
     if (row == nullptr || stored == nullptr || !argument_.same_type || argument_.version.empty()) {
-      draft_.refuse("switching {} to `{}` may replace the resource", name_, argument_.write_only);
+      draft_.refuse("there is no automatic fix, since switching {} to `{}` may replace the resource", name_,
+                    argument_.write_only);
       return;
     }
-    if (row->needs_same_value && request.is_generated)
-      draft_.refuse_version("a new value of {} replaces the resource", name_);
+    if (row->needs_same_value && request.is_generated) draft_.refuse("a new value of {} replaces the resource", name_);
     need_release(draft_, info_.provider_address,
                  {fmt::format("switching to `{}`", argument_.write_only), row->releases});
     check_block(*block, *row);

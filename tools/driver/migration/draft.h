@@ -28,7 +28,6 @@ struct ReleaseNeed {
 struct MigrationDraft {
   std::vector<FixEdit> edits;
   Sentences obstacles;
-  size_t version_obstacles = 0;  // how many of those are from refuse_version()
   Sentences caveats;
   std::map<std::string, ReleaseNeed> needs;  // the highest for each provider address
   bool explains = true;                      // false: nobody reads the obstacles, so the first one decides
@@ -38,11 +37,6 @@ struct MigrationDraft {
   template <class... Args>
   void refuse(fmt::format_string<Args...> format, Args&&... args) {
     obstacles.insert(fmt::format(format, std::forward<Args>(args)...));
-  }
-  // No version that the fix can write would bring every change to all consumers together.
-  template <class... Args>
-  void refuse_version(fmt::format_string<Args...> format, Args&&... args) {
-    if (obstacles.insert(fmt::format(format, std::forward<Args>(args)...))) ++version_obstacles;
   }
   void refuse_file(std::string_view name) {
     refuse("{} is in an installed module, or may be named in a JSON, override, `.tofu` or test file", name);

@@ -37,9 +37,6 @@ constexpr std::string_view kRemoveUses =
 constexpr std::string_view kKeepValue =
     "to keep the value, copy it to a secret store, replace the resource with a sensitive variable that has this value, "
     "and run the fix again";
-constexpr std::string_view kOneVersion =
-    "to migrate by hand, make the source ephemeral and the arguments write-only, take all versions from one variable, "
-    "and increase it with each change of the secret or of another input";
 
 // Sources that reach a common argument, or of which one is passed to the other.
 struct SecretGroup {
@@ -98,15 +95,35 @@ std::vector<FixEdit> described_edits(MigrationDraft& draft, std::string descript
 
 bool is_generator(const SecretOrigin* origin) { return origin->kind == SecretOriginKind::Generated; }
 
-// Empty if the obstacles say all that is known.
-std::string_view manual_remedy(const SecretGroup& group, const MigrationDraft& draft) {
+std::string edit_by_hand(const SecretGroup& group) {
+  Sentences steps;
+  for (const SecretOrigin* origin : group.origins)
+    steps.insert(
+        fmt::format(fmt::runtime(origin->kind == SecretOriginKind::Variable ? "declare `{}` ephemeral"
+                                 : is_generator(origin) ? "replace `{}` with an ephemeral variable that has its value"
+                                                        : "replace `{}` with an `ephemeral` block"),
+                    origin->name));
+  for (const passes::StoredSecret* finding : group.findings)
+    if (const auto& argument = finding->argument)
+      steps.insert(fmt::format("use `{}`{}", argument->write_only,
+                               argument->version.empty() ? "" : fmt::format(" with `{}`", argument->version)));
+  return fmt::format(
+      "to migrate by hand, {}, remove the stored arguments, also from `ignore_changes`, take all versions from one "
+      "variable, increase it with each change of the secret or of "
+      "another input, and check that the plan replaces nothing",
+      fmt::join(steps, ", "));
+}
+
+// It advises another run of the fix only where that run can succeed.
+std::string manual_remedy(const SecretGroup& group, bool needs_only_rotation) {
   const auto stores = [](const SecretUse& use) {
     return use.kind == SecretUseKind::Stored || use.kind == SecretUseKind::Exported;
   };
   for (const SecretOrigin* origin : group.origins)
-    if (std::ranges::any_of(origin->uses, stores)) return kRemoveUses;
-  if (draft.version_obstacles < draft.obstacles.size()) return {};
-  return std::ranges::any_of(group.origins, is_generator) ? kKeepValue : kOneVersion;
+    if (std::ranges::any_of(origin->uses, stores)) return std::string(kRemoveUses);
+  if (group.origins.empty()) return {};
+  return needs_only_rotation && group.origins.front()->module.index == 0 ? std::string(kKeepValue)
+                                                                         : edit_by_hand(group);
 }
 
 // Makes the origins of one group ephemeral, with all that their values pass through.
@@ -149,7 +166,7 @@ class GroupMigrator {
       if (passes::refuses_ephemeral(use))
         draft_.refuse("`{}` also reaches {}, which does not accept an ephemeral value", origin.name, use.name);
       if (is_generator(&origin) && use.kind == SecretUseKind::Transient)
-        draft_.refuse_version("`{}` also reaches {}, which would get a new value in every run", origin.name, use.name);
+        draft_.refuse("`{}` also reaches {}, which would get a new value in every run", origin.name, use.name);
       if (use.kind == SecretUseKind::Replaceable && !migrated_.contains({use.range.file, use.range.begin}))
         draft_.refuse("`{}` also reaches {}, which may have to stay readable", origin.name, use.name);
       if (use.kind == SecretUseKind::Variable || use.kind == SecretUseKind::Output) pass_through(use);
@@ -166,13 +183,13 @@ class GroupMigrator {
   void check_consumers_agree(const SecretOrigin& origin) {
     if (arguments_.empty() && !is_generator(&origin)) return;
     if (origin.kind == SecretOriginKind::DataSource)
-      draft_.refuse_version("a change of the secret that `{}` reads would no longer be applied", origin.name);
+      draft_.refuse("a change of the secret that `{}` reads would no longer be applied", origin.name);
     for (const SecretUse& use : origin.uses) {
       if (use.kind == SecretUseKind::WriteOnly)
-        draft_.refuse_version("`{}` also reaches {}, which has a version of its own", origin.name, use.name);
+        draft_.refuse("`{}` also reaches {}, which has a version of its own", origin.name, use.name);
       if (use.kind == SecretUseKind::Transient && !is_generator(&origin) && !is_condition(use.range))
-        draft_.refuse_version("`{}` also reaches {}, which would get a new value before the write-only arguments do",
-                              origin.name, use.name);
+        draft_.refuse("`{}` also reaches {}, which would get a new value before the write-only arguments do",
+                      origin.name, use.name);
     }
   }
 
@@ -277,8 +294,8 @@ class GroupMigrator {
     const auto found = std::ranges::find_if(group_.origins, has_all_arguments);
     const tfindex::Item* block = found == group_.origins.end() ? nullptr : modules_.block_at((*found)->range);
     if (block == nullptr) {
-      draft_.refuse_version("`{}` is stored in several places, not all in its own module, which cannot share a version",
-                            group_.origins.front()->name);
+      draft_.refuse("`{}` is stored in several places, not all in its own module, which cannot share a version",
+                    group_.origins.front()->name);
       return {};
     }
     const SecretOrigin& origin = **found;
@@ -329,7 +346,7 @@ class MigrationPlanner {
       draft.refuse("the secret reaches more than {} arguments", kMaxJointFindings);
     else
       migrate(group, draft);
-    const std::string_view remedy = manual_remedy(group, draft);
+    const std::string remedy = manual_remedy(group, draft.obstacles.empty());
     // Last, so that a rotation is offered only if nothing else is in its way.
     if (draft.obstacles.empty())
       for (const SecretOrigin* origin : group.origins)
@@ -345,7 +362,7 @@ class MigrationPlanner {
   void migrate(const SecretGroup& group, MigrationDraft& draft) {
     GroupMigrator(modules_, group, draft).run();
     if (options_.is_library && group.findings.front()->argument)
-      draft.refuse_version("this module is checked without its callers, which could no longer change the secret");
+      draft.refuse("this module is checked without its callers, which could no longer change the secret");
     if (draft.is_abandoned()) return;
     refuse_generated_files(draft);
     releases_.meet_needs(draft);

@@ -230,9 +230,8 @@ class VersionPlanner {
     }
     out_.has_digest = !inputs.empty();
     if (out_.has_digest && (request_.is_generated || request_.is_shared))
-      draft_.refuse_version(
-          "{} also depends on `{}`, whose change would {}", request_.name, first_digested_,
-          request_.is_generated ? "rotate the secret" : "write the secret to only some of its consumers");
+      draft_.refuse("{} also depends on `{}`, whose change would {}", request_.name, first_digested_,
+                    request_.is_generated ? "rotate the secret" : "write the secret to only some of its consumers");
     // Seven digits fit any provider's integers, and the counter keeps the sum above zero.
     const std::string number = inputs.empty() ? request_.counter
                                               : fmt::format("{} + parseint(substr(sha256(jsonencode([{}])), 0, 7), 16)",
@@ -247,7 +246,7 @@ class VersionPlanner {
   }
 
   void refuse_input(std::string_view input) {
-    draft_.refuse_version("{} also depends on {}, whose changes would no longer be applied", request_.name, input);
+    draft_.refuse("{} also depends on {}, whose changes would no longer be applied", request_.name, input);
   }
 
   // Providers want the argument and its version to be null together. Returns the part of the value that is written.
