@@ -19,4 +19,10 @@ const SchemaAttribute* version_argument(const SchemaBlock& schema, std::string_v
   return nullptr;
 }
 
+std::string_view ephemeral_replacement(ResourceMode mode, std::string_view type) {
+  if (mode != ResourceMode::Managed) return mode == ResourceMode::Data ? type : "";
+  if (type == "random_string" || type == "random_id") return "random_password";
+  return type == "random_password" || type == "random_bytes" || type == "tls_private_key" ? type : "";
+}
+
 }  // namespace pravo::passes

@@ -6,19 +6,13 @@
 #include "ir/base/secret_names.h"
 #include "passes/analysis/module_index.h"
 #include "passes/analysis/resource_schemas.h"
+#include "passes/analysis/write_only.h"
 #include "passes/lint/likely_secrets.h"
 #include "passes/trace/mark_explain.h"
 
 namespace pravo::passes {
 
 namespace {
-
-// The ephemeral type that generates the same value. Other managed resources stand for real objects, which an ephemeral
-// resource of the same name only reads.
-std::string_view ephemeral_generator(std::string_view type) {
-  if (type == "random_string" || type == "random_id") return "random_password";
-  return type == "random_password" || type == "random_bytes" || type == "tls_private_key" ? type : "";
-}
 
 bool has_member(const SchemaBlock& block, std::string_view name) {
   return block.attribute(name) != nullptr || block.block(name) != nullptr;
@@ -86,9 +80,8 @@ void SecretOrigins::add_block(ModuleId module, const ResourceInfo& info) {
   const ModuleBody& body = program_.body(module);
   const std::string_view type = program_.text(info.type);
   const bool generated = info.mode == ResourceMode::Managed;
-  const std::string_view replacement = generated ? ephemeral_generator(type) : type;
-  if (info.mode == ResourceMode::Ephemeral || info.mode == ResourceMode::Action || info.in_check || replacement.empty())
-    return;
+  const std::string_view replacement = ephemeral_replacement(info.mode, type);
+  if (info.in_check || replacement.empty()) return;
   const ProviderSchema* provider = schemas_.find(info.provider_address);
   if (provider == nullptr) return;
   const Schema* ephemeral = provider->ephemeral_resources.find(replacement);

@@ -9,6 +9,7 @@
 
 #include "ir/value/json_codec.h"
 #include "passes/analysis/secret_uses.h"
+#include "passes/analysis/write_only.h"
 #include "runtime/plan/rules.h"
 #include "runtime/state/registry_schemas.h"
 
@@ -93,8 +94,8 @@ class Auditor {
                               [&](const PathMarks& m) { return std::ranges::equal(m.path, path); });
       found.reason = told ? RecordedSecret::Reason::Schema : RecordedSecret::Reason::Configuration;
       found.write_only = block == nullptr ? "" : write_only_twin(*block, path);
-      if (address.resource.mode != ResourceMode::Action)
-        found.ephemeral = ephemeral_twin(provider, address.resource.type);
+      found.ephemeral =
+          ephemeral_twin(provider, passes::ephemeral_replacement(address.resource.mode, address.resource.type));
       const bool is_plain =
           path.size() == 1 && passes::is_plain_parameter(address.resource.type, value, path.front().name);
       add(found, is_plain ? Value() : secret);
@@ -162,17 +163,16 @@ class Auditor {
         inside = &nested->block;
         continue;
       }
-      std::string twin = fmt::format("{}_wo", step.name.view());
-      const SchemaAttribute* attribute = inside->attribute(twin);
-      return attribute != nullptr && attribute->write_only ? twin : "";
+      const SchemaAttribute* twin = passes::write_only_counterpart(*inside, step.name.view());
+      return twin != nullptr ? twin->name : "";
     }
     return "";
   }
 
-  std::string ephemeral_twin(const std::string& provider, const std::string& type) {
+  std::string ephemeral_twin(const std::string& provider, std::string_view type) {
     std::optional<ProviderConfigAddress> address = ProviderConfigAddress::parse(provider);
     const ProviderSchema* schema = providers_.schema(address ? address->provider : provider);
-    return schema != nullptr && schema->ephemeral_resources.find(type) != nullptr ? type : "";
+    return schema != nullptr && schema->ephemeral_resources.find(type) != nullptr ? std::string(type) : "";
   }
 
   // Secrets that also stand where nothing marks them: in a connection string, in user data, encoded or not.
