@@ -8,6 +8,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/local/git_ignore.h"
 #include "runtime/backend/local/local_lock.h"
+#include "runtime/state/cue/file_names.h"
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/support/paths.h"
 
@@ -65,7 +66,8 @@ class DirectoryStore final : public StateStore {
     // The state is whole without this, but other roots read outputs.json alone. The next write reports a failure.
     if (lock_.is_held()) StateDirectoryWriter(directory_, before_step_).finish_commit();
     stored_ = std::move(*contents);
-    return stored_.document;
+    if (stored_.manifest.empty() || stored_.manifest.front().name != kEncryptedFile) return stored_.document;
+    return std::make_shared<const std::string>(stored_.document->substr(stored_.document->find('\n') + 1));
   }
 
   bool write(Contents contents, const std::string* previous, Diagnostics& diags) override {
@@ -86,7 +88,10 @@ class DirectoryStore final : public StateStore {
       diags.emit({}, diag::StateNotIgnored, error.what);
     if (FileError error; previous != nullptr && backup_ != "-" && !write_file_atomic(backup_, *previous, {}, error))
       return report(error, diags);
-    return writer.write(whole_text([&](TextSink sink) { contents(sink); }), stored_) || report(writer.error(), diags);
+    std::string document = whole_text([&](TextSink sink) { contents(sink); });
+    // The same commit then removes the plain files, so a kill leaves one form or the other.
+    if (looks_encrypted(document)) append_bundled_file(document, kEncryptedFile, std::exchange(document, {}));
+    return writer.write(std::move(document), stored_) || report(writer.error(), diags);
   }
 
   std::optional<LocalFiles> local_files() const override { return LocalFiles{directory_ + "/run"}; }

@@ -174,7 +174,7 @@ TEST_CASE("state directory: a missing, damaged or unlisted file is an error") {
           fs::copy(directory / "resources/r0.cue", directory / "resources/r9.cue");
         }) == "state-damaged");
   CHECK(read_after([](const fs::path& directory) {
-          std::ofstream(directory / "manifest") << "pravo state format 2\nanything\n";
+          std::ofstream(directory / "manifest") << "pravo state format 3\nanything\n";
         }) == "state-version");
 }
 

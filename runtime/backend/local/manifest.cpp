@@ -39,7 +39,8 @@ std::string state_file_digest(std::string_view text) {
 }
 
 std::string format_manifest(const Manifest& manifest) {
-  std::string out = fmt::format("{}{}\n", kManifestHeader, kManifestVersion);
+  const bool is_encrypted = std::ranges::count(manifest, kEncryptedFile, &ManifestEntry::name) > 0;
+  std::string out = fmt::format("{}{}\n", kManifestHeader, is_encrypted ? kManifestVersion : 1);
   for (const ManifestEntry& entry : manifest) out.append(entry.digest).append(" ").append(entry.name).append("\n");
   return out;
 }
@@ -50,7 +51,7 @@ std::optional<Manifest> parse_manifest(std::string_view text, uint64_t& version,
   version = kManifestVersion;
   const char* const end = header.data() + header.size();
   if (!header.starts_with(kManifestHeader) ||
-      std::from_chars(header.data() + kManifestHeader.size(), end, version).ptr != end || version != kManifestVersion) {
+      std::from_chars(header.data() + kManifestHeader.size(), end, version).ptr != end || version > kManifestVersion) {
     const std::optional<TextFault> fault = find_text_fault(without_byte_order_mark(text));
     why = fault ? describe_text_fault(*fault) : "it does not start with the format version";
     return std::nullopt;

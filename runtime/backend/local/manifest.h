@@ -10,7 +10,8 @@
 
 namespace pravo::runtime {
 
-inline constexpr uint64_t kManifestVersion = 1;
+// A plain state keeps version 1, which earlier releases read.
+inline constexpr uint64_t kManifestVersion = 2;
 
 struct ManifestEntry {
   std::string name;
@@ -24,7 +25,7 @@ using Manifest = std::vector<ManifestEntry>;
 std::string state_file_digest(std::string_view text);
 
 std::string format_manifest(const Manifest& manifest);
-// Nothing, with the reason, if it is malformed or `version` is not kManifestVersion.
+// Nothing, with the reason, if it is malformed or `version` is above kManifestVersion.
 std::optional<Manifest> parse_manifest(std::string_view text, uint64_t& version, std::string& why);
 
 }  // namespace pravo::runtime

@@ -39,7 +39,7 @@ class StateDirectoryReader {
     uint64_t version = 0;
     std::string why;
     std::optional<Manifest> manifest = parse_manifest(text, version, why);
-    if (version != kManifestVersion)
+    if (version > kManifestVersion)
       problems_.emit({}, diag::StateVersion, directory_, version, kManifestVersion);
     else if (!manifest)
       refuse(is_committing_ ? kCommitFile : kManifestFile, why);
@@ -110,7 +110,7 @@ class StateDirectoryReader {
       refuse(name, "the manifest does not list this record");
       return;
     }
-    for (const std::string_view name : {kMetaFile, kOutputsFile, kTransactionsFile})
+    for (const std::string_view name : {kMetaFile, kOutputsFile, kTransactionsFile, kEncryptedFile})
       has_files = has_files || std::filesystem::exists(path_of(name), error);
     if (!has_head_ && has_files) refuse(kManifestFile, "it is missing, but other files of the state exist");
   }

@@ -96,12 +96,7 @@ class PravoProvider final : public StateReadingProvider {
   provider::StateResponse read_data(const provider::ConfigRequest& request) override {
     const Value& arguments = request.config;
     if (arguments.find("backend")->is_null()) return read_directory(arguments);
-    const std::shared_ptr<const OtherState> state = states().read(arguments);
-    if (const std::optional<provider::Message>& error = state->error)
-      return pravo_provider_failure<provider::StateResponse>(error->summary, error->detail);
-    if (const std::optional<std::string>& file = state->outputs_file)
-      return with_outputs(arguments, state->name, *file);
-    return with_outputs(arguments, state->name, public_outputs_json(*state));
+    return with_outputs_of(arguments, *states().read(arguments));
   }
 
   provider::Messages validate_resource(const provider::ConfigRequest& /*request*/) override { return unsupported(); }
@@ -147,11 +142,21 @@ class PravoProvider final : public StateReadingProvider {
     const std::filesystem::path file = std::filesystem::path(state_path.as_string()) / runtime::kOutputsFile;
     runtime::FileError error;
     const std::optional<std::string> text = runtime::read_file((states().directory() / file).string(), error);
+    const std::filesystem::path sealed = file.parent_path() / runtime::kEncryptedFile;
+    if (auto document = text || error.code != 0 ? std::nullopt
+                                                : runtime::read_file((states().directory() / sealed).string(), error))
+      if (const std::optional<OtherState> state = states().decode(sealed.string(), std::move(*document)))
+        return with_outputs_of(arguments, *state);
     if (error.code != 0) return unreadable(error.what);
     if (!text)
       return unreadable(fmt::format("`{}` does not exist", file.string()),
                         "apply the other specification first, and set `state.path` to its `pravo.state` directory");
     return with_outputs(arguments, file.string(), *text);
+  }
+
+  static provider::StateResponse with_outputs_of(const Value& arguments, const OtherState& state) {
+    if (state.error) return pravo_provider_failure<provider::StateResponse>(state.error->summary, state.error->detail);
+    return with_outputs(arguments, state.name, state.outputs_file ? *state.outputs_file : public_outputs_json(state));
   }
 
   static provider::StateResponse with_outputs(const Value& arguments, std::string_view name, std::string_view json) {

@@ -57,14 +57,14 @@ class OtherStates {
   std::shared_ptr<const OtherState> find(const Value& arguments) { return look_up(arguments, false); }
   // Later reads fetch again.
   void expire();
+  // Nothing if the document is no more than a placeholder.
+  std::optional<OtherState> decode(const std::string& name, std::string document);
 
  private:
   struct Location;
 
   std::shared_ptr<const OtherState> look_up(const Value& arguments, bool may_fetch);
   OtherState fetch(const Location& location);
-  // Nothing if the document is no more than a placeholder.
-  std::optional<OtherState> decode(const std::string& name, std::string document);
 
   const Options options_;
   std::once_flag cipher_asked_;

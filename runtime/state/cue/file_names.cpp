@@ -49,7 +49,7 @@ std::string record_file_name(std::string_view address) {
 }
 
 bool is_state_file_name(std::string_view name) {
-  if (name == kMetaFile || name == kOutputsFile || name == kTransactionsFile) return true;
+  if (name == kMetaFile || name == kOutputsFile || name == kTransactionsFile || name == kEncryptedFile) return true;
   if (!name.starts_with(kRecordFolder) || !name.ends_with(".cue")) return false;
   return std::ranges::all_of(name.substr(kRecordFolder.size()),
                              [](char byte) { return is_portable_byte(byte) || byte == '.' || byte == '-'; });

@@ -10,6 +10,7 @@ inline constexpr std::string_view kMetaFile = "meta.cue";
 inline constexpr std::string_view kOutputsFile = "outputs.json";
 inline constexpr std::string_view kTransactionsFile = "transactions.cue";
 inline constexpr std::string_view kRecordFolder = "resources/";
+inline constexpr std::string_view kEncryptedFile = "encrypted.json";  // in place of all these
 
 // `resources/NAME.cue`. Different addresses get different names, also where the file system ignores case.
 std::string record_file_name(std::string_view address);

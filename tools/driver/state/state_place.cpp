@@ -10,6 +10,7 @@
 #include "runtime/backend/local/state_directory.h"
 #include "runtime/backend/remote/journal_directory.h"
 #include "runtime/backend/remote/remote_state.h"
+#include "runtime/state/cue/file_names.h"
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/empty_configuration.h"
@@ -44,13 +45,19 @@ std::optional<runtime::StateBackend> open_local_state(const StatePlace& place, c
   if (access == StateAccess::Edit && !has_backup_path(options))
     paths.backup = dated_backup(paths.write.empty() ? paths.read : paths.write);
   std::error_code ignored;
-  const bool directory = place.specification && !std::filesystem::is_regular_file(paths.read, ignored);
-  if (directory && place.cipher != nullptr && access != StateAccess::Read) {
-    diags.emit({}, diag::EncryptionNotSupported);
+  const auto has = [&](std::string_view file) {
+    return std::filesystem::exists(fmt::format("{}/{}", paths.read, file), ignored);
+  };
+  const bool is_plain_directory = has(runtime::kMetaFile) && !has(runtime::kCommitFile);
+  // A plain directory can be read without a fallback, as when it moves to a backend.
+  const std::shared_ptr<const runtime::Cipher> cipher =
+      is_plain_directory && access == StateAccess::Read ? nullptr : place.cipher;
+  if (is_plain_directory && cipher != nullptr && !cipher->open("plain").ok()) {
+    diags.emit({}, diag::EncryptionNotSupported, printable(paths.read));
     return std::nullopt;
   }
   runtime::StateBackend backend = runtime::local_backend(std::move(paths));
-  if (!directory) backend.cipher = place.cipher;
+  backend.cipher = cipher;
   return backend;
 }
 

@@ -47,7 +47,6 @@ class Backend(Encrypted):
         self.environment["PRAVO_OWN_PROVIDERS"] = "random"
         self.write({"main.cue": SPECIFICATION})
         self.pravoc("init")
-        self.refused("encryption-not-supported", "apply", "-auto-approve", TF_ENCRYPTION=SETTINGS)
         self.environment["TF_ENCRYPTION"] = SETTINGS
         self.write({"pravoc.hcl": self.backend})
         self.pravoc("init")
