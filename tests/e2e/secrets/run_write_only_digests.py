@@ -44,6 +44,25 @@ $safe: safe.#Provider
 secret: pravo.#SecretEnv & {name: "LOGIN_SECRET"}
 login: $safe.#Resource.safe_item & {secret_wo: "host=%s \\(secret.value)", secret_wo_version: %d}
 """
+IN_VAULT = """@extern(embed)
+package estate
+import "encoding/json"
+import "pravo.dev/pravo"
+import "pravo.dev/providers/hashicorp/vault"
+$vault: vault.#Provider
+_host: string @tag(host)
+_word: string @embed(file="word.txt", type=text)
+one: pravo.#SecretEnv & {name: "FLEETING"}
+two: pravo.#Env & {name: "DECLARED", sensitive: true}
+source: $vault.#Ephemeral.vault_kv_secret_v2 & {mount: "secret", name: "source"}
+a: $vault.#Resource.vault_kv_secret_v2 & {
+	mount: "secret"
+	name:  "a"
+	data_json_wo: json.Marshal({literal: "%s", host: _host, file: _word, fleeting: one.value, declared: two.value,
+		outside: source.data.word})
+	data_json_wo_version: %d
+}
+"""
 
 
 def item(name, value, *more):
@@ -149,6 +168,14 @@ class Digests(DigestCase):
             self.write("main.cue", SPECIFICATION % (host, version))
             self.assertEqual("[write-only-stale]" in self.says("plan", LOGIN_SECRET=f"Harbour-Lamp-{secret}", **key), warns)
 
+    def test_the_diff_names_what_is_sent(self):
+        self.start(INPUTS + item("a", "var.fleeting", "label = var.host"))
+        self.assertNotIn("secret_wo", self.out("plan", "-var=host=db-1"))
+        self.pravoc("plan", "-var=revision=2", "-out=saved")
+        for form in ((), ("-markdown",)):
+            self.assertIn("secret_wo = (write-only attribute)", self.out("show", *form, "saved"))
+        self.assertIn("secret_wo (write-only)", self.out("show", "-summary", "saved"))
+
     def test_an_unset_version(self):
         self.write(INPUTS + block('resource "safe_item" "a"', "count = 2", "secret_wo = var.fleeting"))
         self.pravoc("init")
@@ -196,6 +223,37 @@ class InVault(DigestCase):
             self.pravoc("apply", "saved", **given)
             held = self.vault.call("GET", "secret/data/a")["data"]["data"]
             self.assertEqual(warned, {name: held[name] for name in wanted} != wanted, values)
+
+    def test_histories_of_a_specification(self):
+        for held, wanted, warned in self.specification_history(KEY):
+            self.assertEqual(warned, held != wanted, wanted)
+
+    def test_no_digest_of_a_specification_without_the_key_depends_on_a_secret(self):
+        stored = []
+        for word in ("Harbour", "Meadow-Stone"):
+            self.fresh_directory()
+            stored.append([re.findall(r"\[write-only].*", self.read("pravo.state/resources/a.cue"))
+                           for _ in self.specification_history({}, word)])
+        self.assertTrue(all(stored[0]))
+        self.assertEqual(stored[0], stored[1])
+
+    def specification_history(self, key, word="Harbour"):
+        """After each apply, yields what the server holds, what is configured, and whether the plan has warned."""
+        draw = random.Random(97)
+        values = dict.fromkeys(("literal", "host", "fleeting", "declared", "file", "outside", "revision"), 1)
+        for step in range(14):
+            if step:
+                values[draw.choice([*values, "revision"])] += 1
+            wanted = {name: f"{word if name in ('fleeting', 'outside') else name}-{value}"
+                      for name, value in values.items() if name != "revision"}
+            self.vault.call("POST", "secret/data/source", {"data": {"word": wanted["outside"]}})
+            self.write({"word.txt": wanted["file"], "main.cue": IN_VAULT % (wanted["literal"], values["revision"])})
+            given = {"FLEETING": wanted["fleeting"], "DECLARED": wanted["declared"], **key}
+            if not step:
+                self.pravoc("init")
+            warned = "[write-only-stale]" in self.says(f"plan -out=saved -t host={wanted['host']}", **given)
+            self.pravoc("apply", "saved", **given)
+            yield self.vault.call("GET", "secret/data/a")["data"]["data"], wanted, warned
 
     def test_an_ignored_twin(self):
         ignored = "lifecycle { ignore_changes = [data_json] }"
