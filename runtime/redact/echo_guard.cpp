@@ -49,24 +49,6 @@ bool stores(const Value& value, const Str& secret) {
   return found;
 }
 
-Value with_placeholders(const Value& value, const SecretCopies& secrets, bool& found) {
-  const auto is_secret = [&](const Str& text) {
-    const bool holds = secrets.is_in(text);
-    found |= holds;
-    return holds;
-  };
-  return value.transform([&](std::span<const PathStep> /*path*/, const Value& part) {
-    if (part.kind() == ValueKind::String && is_secret(part.as_str())) return Value::string(Str(kWithheld));
-    const bool is_map = part.kind() == ValueKind::Map;
-    if ((!is_map && part.kind() != ValueKind::Object) || std::ranges::none_of(part.keys().all(), is_secret))
-      return part;
-    std::vector<std::pair<Str, Value>> entries;
-    for (size_t i = 0; i < part.length(); ++i)
-      entries.emplace_back(is_secret(part.key(i)) ? Str(kWithheld) : part.key(i), part.element(i));
-    return is_map ? Value::map(part.type().element(), std::move(entries)) : Value::object(std::move(entries));
-  });
-}
-
 }  // namespace
 
 bool has_withheld(const Value& value) {
@@ -114,17 +96,6 @@ std::vector<Str> ephemeral_credentials(const SchemaBlock& schema, const Value& c
   return out;
 }
 
-std::vector<Str> public_texts(const Value& config) {
-  std::vector<Str> out;
-  config.walk([&](std::span<const PathStep> /*path*/, const Value& part) {
-    if (any(part.marks())) return false;
-    if (part.kind() == ValueKind::String) out.push_back(part.as_str());
-    if (part.kind() == ValueKind::Map) std::ranges::copy(part.keys().all(), std::back_inserter(out));
-    return true;
-  });
-  return out;
-}
-
 EchoGuard::EchoGuard(const Value& config, std::span<const Str> credentials, std::span<const Str> published)
     : secrets_(credentials.begin(), credentials.end()) {
   add_ephemeral_texts(config, secrets_);
@@ -145,7 +116,7 @@ std::vector<std::string> EchoGuard::withhold_from(Value& object, const Value& pr
   std::vector<Value> parts;
   for (size_t i = 0; i < object.length(); ++i) {
     bool found = false;
-    const Value clean = with_placeholders(object.element(i), echoed, found);
+    const Value clean = echoed.withhold(object.element(i), found, kWithheld);
     if (found) names.emplace_back(object.key(i).view());
     parts.push_back(object.key(i).view() == "id" ? object.element(i) : clean);
   }

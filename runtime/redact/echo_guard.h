@@ -23,9 +23,6 @@ std::string withheld_argument(const SchemaBlock& schema, const Value& object);
 // The ephemeral texts in those arguments of a provider configuration that are credentials by their schema or name.
 std::vector<Str> ephemeral_credentials(const SchemaBlock& schema, const Value& config);
 
-// The texts and map keys of a configuration that have no mark.
-std::vector<Str> public_texts(const Value& config);
-
 class EchoGuard {
  public:
   EchoGuard() = default;

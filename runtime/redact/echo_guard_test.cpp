@@ -1,4 +1,5 @@
 #include "runtime/redact/echo_guard.h"
+#include "runtime/redact/public_words.h"
 
 #include <doctest/doctest.h>
 
@@ -24,9 +25,12 @@ TEST_CASE("a text that the provider's configuration has unmarked is left alone")
   const Value config = Value::object({{Str("value_wo"), text.with_marks(MarkSet::Ephemeral)}});
   const Value tags = Value::map(Type::string(), {{Str("Environment"), text}});
   Value object = Value::object({{Str("tags_all"), tags}});
-  CHECK(EchoGuard(config, {}, public_texts(tags)).withhold_from(object, Value()).empty());
+  std::vector<Str> published;
+  add_readable_texts(tags, published);
+  CHECK(EchoGuard(config, {}, published).withhold_from(object, Value()).empty());
   CHECK(object.find("tags_all")->equals_raw(tags));
-  const std::vector<Str> none = public_texts(tags.with_marks(MarkSet::Sensitive));
+  std::vector<Str> none;
+  add_readable_texts(tags.with_marks(MarkSet::Sensitive), none);
   CHECK(EchoGuard(config, {}, none).withhold_from(object, Value()) == std::vector<std::string>{"tags_all"});
 }
 

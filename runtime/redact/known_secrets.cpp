@@ -55,6 +55,6 @@ const SecretFilter& KnownSecrets::coarse() {
   return coarse_;
 }
 
-void KnownSecrets::hide_thoroughly(std::string& text) { coarse().hide_with(fine_, text); }
+void KnownSecrets::hide_thoroughly(std::string& text) { coarse().hide(text, SecretFilter::kShown, {}, &fine_); }
 
 }  // namespace pravo::runtime

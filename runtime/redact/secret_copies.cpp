@@ -122,18 +122,20 @@ const std::string* SecretCopies::secret_in(std::string_view text) const {
   return nullptr;
 }
 
-Value SecretCopies::withhold(const Value& value, bool& found) const {
-  const auto has_secret = [&](std::string_view text) {
-    const bool has = is_in(text);
-    found |= has;
-    return has;
-  };
+Value SecretCopies::withhold(const Value& value, bool& found, std::string_view shown) const {
+  const auto has_secret = [&](const Str& text) { return is_in(text); };
   return value.transform([&](std::span<const PathStep> /*path*/, const Value& part) {
-    if (part.kind() == ValueKind::String && has_secret(part.as_string()))
-      return Value::string("").with_marks(part.marks());
-    if (!part.is_keyed() || std::ranges::none_of(part.keys().all(), has_secret)) return part;
-    // The names of an object's attributes are in its type too.
-    return part.kind() == ValueKind::Map ? Value::null(part.type()) : Value();
+    if (part.kind() == ValueKind::String ? !is_in(part.as_string())
+                                         : !part.is_keyed() || llvm::none_of(part.keys().all(), has_secret))
+      return part;
+    found = true;
+    if (!part.is_keyed()) return Value::string(shown).with_marks(part.marks());
+    std::vector<std::pair<Str, Value>> entries;
+    for (size_t i = 0; i < part.length(); ++i)
+      entries.emplace_back(is_in(part.key(i)) ? Str(shown) : part.key(i), part.element(i));
+    const bool is_map = part.kind() == ValueKind::Map;
+    return (is_map ? Value::map(part.type().element(), std::move(entries)) : Value::object(std::move(entries)))
+        .with_marks(part.marks());
   });
 }
 

@@ -23,8 +23,8 @@ class SecretCopies {
   // The `where` of a secret that the text holds, encoded or not; null if it holds none.
   const std::string* find(std::string_view text) const;
   bool is_in(std::string_view text) const { return find(text) != nullptr; }
-  // Empties each string that holds a secret, and drops a map or object with such a key. Sets `found` if it does.
-  Value withhold(const Value& value, bool& found) const;
+  // Puts `shown` in the place of each string and key that holds a secret, and then sets `found`.
+  Value withhold(const Value& value, bool& found, std::string_view shown = "") const;
 
  private:
   // It shares the buffer of its value, which may be overwritten when it is freed.

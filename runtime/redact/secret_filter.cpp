@@ -29,17 +29,6 @@ void overwrite(std::vector<uint64_t>& table) {
   for (size_t i = 0; i < table.size(); ++i) piece[i] = 0;
 }
 
-void replace_hidden(std::string& text, const std::vector<bool>& hidden, std::string_view shown) {
-  std::string out;
-  for (size_t i = 0; i < text.size(); ++i) {
-    if (!hidden[i])
-      out += text[i];
-    else if (i == 0 || !hidden[i - 1])
-      out += shown;
-  }
-  text = std::move(out);
-}
-
 }  // namespace
 
 std::vector<Str> secret_texts(std::span<const Value> values, bool with_keys) {
@@ -109,17 +98,15 @@ void SecretFilter::grow() {
   overwrite(old);
 }
 
-void SecretFilter::hide(std::string& text, std::string_view shown, std::span<const Str> readable) const {
+void SecretFilter::hide(std::string& text, std::string_view shown, std::span<const Str> readable,
+                        const SecretFilter* other) const {
   Flags hidden(text.size(), false);
   find(text, readable, hidden);
-  replace_hidden(text, hidden, shown);
-}
-
-void SecretFilter::hide_with(const SecretFilter& other, std::string& text, std::span<const Str> readable) const {
-  Flags hidden(text.size(), false);
-  find(text, readable, hidden);
-  other.find(text, readable, hidden);
-  replace_hidden(text, hidden, kShown);
+  if (other != nullptr) other->find(text, readable, hidden);
+  std::string out;
+  for (size_t i = 0; i < text.size(); ++i)
+    if (!hidden[i] || i == 0 || !hidden[i - 1]) out += hidden[i] ? shown : std::string_view(text).substr(i, 1);
+  text = std::move(out);
 }
 
 std::vector<SecretMatch> SecretFilter::matches(std::string_view text) const {

@@ -33,9 +33,9 @@ class SecretFilter {
   bool empty() const { return count_ == 0; }
   static constexpr std::string_view kShown = "(sensitive value)";
   // Puts `shown` in the place of each. `readable` are texts that are known to be public.
-  void hide(std::string& text, std::string_view shown = kShown, std::span<const Str> readable = {}) const;
-  // Those of another filter at the same time: one after the other, the first could cut up what the second looks for.
-  void hide_with(const SecretFilter& other, std::string& text, std::span<const Str> readable = {}) const;
+  // Those of `other` go at the same time, since one filter could cut up what a later one looks for.
+  void hide(std::string& text, std::string_view shown = kShown, std::span<const Str> readable = {},
+            const SecretFilter* other = nullptr) const;
 
  private:
   using Flags = std::vector<bool>;

@@ -46,7 +46,7 @@ void Reporter::add_provider_secrets(const std::string& provider, const SchemaBlo
   const Value marked = with_private_marks(schema, config);
   secrets_.add(marked);
   for (Str& secret : secret_texts({&marked, 1})) provider_secrets_.push_back(std::move(secret));
-  for (Str& text : public_texts(marked)) published_[provider].push_back(std::move(text));
+  add_readable_texts(marked, published_[provider]);
   add_readable_texts(marked, provider_texts_);
   std::vector<Str>& known = credentials_[provider];
   for (Str& secret : ephemeral_credentials(schema, config))
@@ -81,7 +81,7 @@ bool Reporter::report(const provider::Messages& messages, const ModuleBody& body
     if (has_marks && !message.detail_without_values.empty()) message.detail = message.detail_without_values;
   }
   const std::vector<Str> readable = readable_in_call(secrets.empty() ? Value() : secrets.front(), hidden);
-  auto hide = [&](std::string& text) { filter.hide_with(secrets_.coarse(), text, readable); };
+  auto hide = [&](std::string& text) { filter.hide(text, SecretFilter::kShown, readable, &secrets_.coarse()); };
   return report_messages(asked, shown, hide, as_warnings, diags_);
 }
 
@@ -94,7 +94,7 @@ EchoGuard Reporter::guard_for(const std::string& provider, const Value& config) 
 void Reporter::redact(std::string& text, const Value& secrets) {
   std::vector<Str> hidden = secret_texts({&secrets, 1});
   hidden.insert(hidden.end(), provider_secrets_.begin(), provider_secrets_.end());
-  SecretFilter(hidden).hide_with(secrets_.coarse(), text, readable_in_call(secrets, hidden));
+  SecretFilter(hidden).hide(text, SecretFilter::kShown, readable_in_call(secrets, hidden), &secrets_.coarse());
 }
 
 std::vector<Str> Reporter::readable_in_call(const Value& config, std::span<const Str> hidden) const {
