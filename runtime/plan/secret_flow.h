@@ -27,7 +27,7 @@ struct SecretFlow {
   TextSet keys;             // of instances that a declared secret may have named
   // For some of `secrets`: what the same template or encoding gives with kWithheldText for each secret operand.
   std::map<std::string, std::string, std::less<>> outlines;
-  // By address, the arguments of an instance or the value of an output, as objects and tuples whose secret parts are
+  // By address, the arguments of an instance or an output under its name, as objects and tuples whose secret parts are
   // marked. A document with an outline is split into its parts.
   std::map<std::string, Value> configs;
   std::map<std::string, std::vector<Str>> received;  // by address, the secrets in those arguments

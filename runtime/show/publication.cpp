@@ -42,8 +42,6 @@ class PlanRedactor {
   }
   PlanRedactor(const PlanRedactor&) = delete;
 
-  const TextSet& old_secrets() const { return old_secrets_; }
-
   bool holds_declared(std::string_view text) { return seeks_declared_ && !text.empty() && declared().is_in(text); }
 
   void run() {
@@ -52,12 +50,22 @@ class PlanRedactor {
     if (out_ == nullptr) return;
     for (const InstanceChange& change : plan_.drift) add_object(change, true);
     for (const ActionInvocation& invocation : plan_.invocations)
-      add(redaction_key(plan_, invocation), {{}, invocation.config, config_of(invocation.address.to_string())}, true);
+      add(redaction_key(plan_, invocation), invocation.address.to_string(), {{}, invocation.config, {}}, true);
     flow_.keys.erase("");
     if (flow_.has_guesses) out_->keys.assign(flow_.keys.begin(), flow_.keys.end());
     // Providers and policies may quote an old value.
     flow_.secrets.insert(old_secrets_.begin(), old_secrets_.end());
     add_messages();
+    // A saved plan has these values anyway, unlike the other secrets of the flow.
+    if (!is_review()) {
+      std::ranges::set_union(flow_.foreign, old_secrets_, std::back_inserter(plan_.review.unmarked_secrets));
+      return;
+    }
+    out_->is_present = true;
+    out_->secrets += out_->keys.size() + out_->texts.size();
+    for (const std::string& name : flow_.guesses)
+      if (out_->secrets > 0 && !name.empty() && !flow_.secrets.contains(name) && !secrets_.copies.is_in(name))
+        out_->guesses.push_back(name);
   }
 
  private:
@@ -94,12 +102,9 @@ class PlanRedactor {
     return is_news && (flow_.has_guesses || seeks_declared_ || repeats_own_secret(before) || repeats_own_secret(after));
   }
 
-  Value config_of(const std::string& address) const {
-    const auto found = flow_.configs.find(address);
-    return found == flow_.configs.end() ? Value() : found->second;
-  }
-
-  Attributes add(const std::string& key, const ValueRedactor::Change& change, bool is_news) {
+  Attributes add(const std::string& key, const std::string& address, ValueRedactor::Change change, bool is_news) {
+    if (const auto found = flow_.configs.find(address); found != flow_.configs.end()) change.config = found->second;
+    if (const auto found = flow_.received.find(address); found != flow_.received.end()) change.received = found->second;
     const bool is_shown = is_news && out_ != nullptr;
     // An object that is imported, or that another program has written, may hold a copy.
     const bool may_hold_copy = change.record.is_null() && !change.before.is_null() && !secrets_.copies.empty();
@@ -143,16 +148,11 @@ class PlanRedactor {
     const std::string address = change.address.to_string();
     const ResourceAddress& resource = change.address.resource;
     const Value old = parse_record(stored, flow_.has_guesses);
-    ValueRedactor::Change sides{change.before, change.after, config_of(address), old, resource.type,
-                                resource.name, is_drift};
-    if (const auto found = flow_.received.find(address); found != flow_.received.end()) sides.received = found->second;
-    if (seeks_declared_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address))
-      if (const Schema* schema = schemas_.schema(change.provider, resource, change.before))
-        sides.unchanged = &schema->block;
-    if (any(change.before.deep_marks() | change.after.deep_marks()))
-      if (const Schema* schema = schemas_.schema(change.provider, resource.mode, resource.type))
-        sides.schema_type = schema->block.type;
-    Attributes record = add(redaction_key(change, is_drift), sides, change.is_news());
+    ValueRedactor::Change sides{change.before, change.after, {}, old, resource.type, resource.name, is_drift};
+    sides.is_unchanged = seeks_declared_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address);
+    if (sides.is_unchanged || any(change.before.deep_marks() | change.after.deep_marks()))
+      sides.schema = schemas_.schema(change.provider, resource, change.before.is_null() ? change.after : change.before);
+    Attributes record = add(redaction_key(change, is_drift), address, sides, change.is_news());
     // The text has all addresses, since commands need them.
     if (!flow_.has_guesses) return keep(address, std::move(record));
     const bool is_configured = is_drift ? flow_.configs.contains(address) : !change.after.is_null();
@@ -183,9 +183,8 @@ class PlanRedactor {
     const Value old =
         prior == plan_.prior.outputs.end() ? Value() : parse_record(prior->second.hidden, flow_.has_guesses);
     const std::string address = plan_.addresses().named(NameKind::Output, change.name);
-    ValueRedactor::Change sides{named(change.before), named(change.after), named(config_of(address)), old};
-    if (const auto found = flow_.received.find(address); found != flow_.received.end()) sides.received = found->second;
-    keep(redaction_key(change), add(redaction_key(change), sides, change.action != Action::NoOp));
+    const ValueRedactor::Change sides{named(change.before), named(change.after), {}, old};
+    keep(redaction_key(change), add(redaction_key(change), address, sides, change.action != Action::NoOp));
   }
 
   Plan& plan_;
@@ -234,23 +233,12 @@ void redact_text(Plan& plan, provider::Registry& providers) {
   SecretFlow untraced;
   untraced.has_guesses = false;
   SecretFlow& flow = plan.declared_flow ? *plan.declared_flow : untraced;
-  PlanRedactor redactor(plan, flow, &plan.review.in_text, providers);
-  redactor.run();
+  PlanRedactor(plan, flow, &plan.review.in_text, providers).run();
   plan.review.secret_provisioners.assign(flow.provisioners.begin(), flow.provisioners.end());
-  // A saved plan has these values anyway, unlike the other secrets of the flow.
-  std::ranges::set_union(flow.foreign, redactor.old_secrets(), std::back_inserter(plan.review.unmarked_secrets));
 }
 
-void record_hidden_parts(Plan& plan, SecretFlow& flow, provider::Registry& providers) {
-  PlanRedactor(plan, flow, nullptr, providers).run();
-}
-
-void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers) {
-  Redactions& out = plan.review.redactions;
-  PlanRedactor(plan, flow, &out, providers).run();
-  out.is_present = true;
-  out.secrets += out.keys.size() + out.texts.size();
-  if (out.secrets > 0) out.guesses.assign(flow.guesses.begin(), flow.guesses.end());
+void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers, bool is_reviewed) {
+  PlanRedactor(plan, flow, is_reviewed ? &plan.review.redactions : nullptr, providers).run();
 }
 
 void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags) {

@@ -22,13 +22,10 @@ class MessageRedactor {
   SecretFilter filter_{kUncertain};
 };
 
-// Fills in ReviewRecord::in_text and `unmarked_secrets`, and starts `hidden`. It comes before the next two.
+// Fills in ReviewRecord::in_text and `unmarked_secrets`, and starts `hidden`.
 void redact_text(Plan& plan, provider::Registry& providers);
-// Completes ReviewRecord::hidden, for a plan that is only applied.
-void record_hidden_parts(Plan& plan, SecretFlow& flow, provider::Registry& providers);
-// Also fills in ReviewRecord::redactions. The flow gets the old secrets.
-void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers);
-
+// Completes `hidden`, and fills in `redactions` if the plan is reviewed. The flow gets the old secrets.
+void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers, bool is_reviewed = true);
 // For the diagnostics of the plan or of its apply.
 void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags);
 

@@ -105,10 +105,11 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
   change_.before = with_open_documents(change_.before, true);
   change_.after = with_open_documents(change_.after, change_.is_drift);
   if (!change_.is_drift && !change_.before.is_null()) add_unmarked_texts(change_.after, kept_);
+  const Type type = change_.schema == nullptr ? Type() : change_.schema->block.type;
   for (const Value* side : {&change_.before, &change_.after})
     for (size_t i = 0; any(side->deep_marks()) && side->is_keyed() && i < side->length(); ++i)
       if (any(side->element(i).deep_marks()) && !passes::is_plain_parameter(change_.type, *side, side->key(i))) {
-        const Value secret = without_schema_names(side->element(i), type_of_element(change_.schema_type, *side, i));
+        const Value secret = without_schema_names(side->element(i), type_of_element(type, *side, i));
         for (const Str& text : secret_texts({&secret, 1}))
           if (!opened_.contains(text.view())) own_.add(Value::string(text));
       }
@@ -189,8 +190,8 @@ Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
   if ((has_secrets_ || !own_.empty()) && is_digest_attribute(name, object.element(index)) &&
       !configured_.contains(scalar_text(object.element(index))))
     place.suspicion = passes::Suspicion::Token;
-  const SchemaAttribute* schema = change_.unchanged == nullptr ? nullptr : change_.unchanged->attribute(name);
-  is_vouched_ = (place.is_old && !change_.record.is_null() && schema != nullptr && !schema->computed) ||
+  const SchemaAttribute* schema = change_.schema == nullptr ? nullptr : change_.schema->block.attribute(name);
+  is_vouched_ = (place.is_old && change_.is_unchanged && schema != nullptr && !schema->computed) ||
                 (!guesses_ && identifies_object(name));
   const bool is_blind_destroy = change_.record.is_null() && change_.after.is_null() && !change_.type.empty();
   place.is_doubted = is_blind_destroy ? !identifies_object(name) : change_.is_foreign && passes::names_script(name);

@@ -31,10 +31,10 @@ class ValueRedactor {
     std::string_view label{};
     bool is_drift = false;    // both sides are old
     bool is_foreign = false;  // `before` may be an object of another state, so only single words of it are shown
-    // Set if `before` is as it was recorded. The record then vouches for all that the provider does not compute.
-    const SchemaBlock* unchanged = nullptr;
+    // `before` is as it was recorded. The record then vouches for all that the provider does not compute.
+    bool is_unchanged = false;
+    const Schema* schema = nullptr;
     std::span<const Str> received{};  // as in SecretFlow
-    Type schema_type{};               // of `before` and `after`; dynamic if there is no schema
   };
 
   ValueRedactor(const PlanSecrets& secrets, Change change);

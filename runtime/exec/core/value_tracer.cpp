@@ -55,6 +55,12 @@ uint32_t enter_expansion(ModuleInstance& module, InstId expand, const InstanceKe
 
 }  // namespace
 
+const InstanceKey& AddressInWalk::last_key(const InstanceAddress& address) const {
+  const auto& steps = address.resource.module->steps();
+  const size_t depth = expansions.back().module->path->steps().size();
+  return depth < steps.size() ? steps[depth].key : address.key;
+}
+
 AddressInWalk find_in_walk(Interpreter& interpreter, const DependencyGraph& graph, const InstanceAddress& address) {
   AddressInWalk out;
   ModuleInstance* module = &interpreter.root();

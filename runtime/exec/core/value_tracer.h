@@ -43,6 +43,9 @@ inline ValueRef config_of_instance(ModuleInstance& module, uint32_t resource, ui
 struct AddressInWalk {
   std::vector<ValueRef> expansions;
   ValueRef instance;  // its module is null if the configuration has no such instance
+
+  // The key that `address` has in the last of the expansions.
+  const InstanceKey& last_key(const InstanceAddress& address) const;
 };
 AddressInWalk find_in_walk(Interpreter& interpreter, const DependencyGraph& graph, const InstanceAddress& address);
 

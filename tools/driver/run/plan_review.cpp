@@ -103,10 +103,7 @@ void add_redactions(runtime::Plan& plan, const runtime::PlanOptions& options, pr
   runtime::redact_text(plan, providers);
   if (!options.traces_secrets && !options.records_secrets) return plan.review.hidden.reset();
   if (!plan.secret_flow) plan.secret_flow = std::make_shared<runtime::SecretFlow>();
-  if (options.traces_secrets)
-    runtime::find_redactions(plan, *plan.secret_flow, providers);
-  else
-    runtime::record_hidden_parts(plan, *plan.secret_flow, providers);
+  runtime::find_redactions(plan, *plan.secret_flow, providers, options.traces_secrets);
   // An apply without changes writes no state, unless that calls a secret public.
   if (!plan.applyable() && (plan.secret_flow->secrets.empty() || !gains_secret(plan))) plan.review.hidden.reset();
 }

@@ -12,22 +12,16 @@ namespace pravo::runtime {
 
 namespace {
 
-void add_possible_secrets(const Value& value, TextSet& out) {
-  value.walk([&](std::span<const PathStep>, const Value& part) {
-    if (std::string text = scalar_text(part); !passes::is_identifier_text(text)) out.insert(std::move(text));
-    return true;
-  });
-}
-
 // What a state has itself read from a third one, which alone knows whether that is sensitive.
 SecretCopies relayed_values(const builtin::OtherState& state) {
-  TextSet texts;
+  SecretCopies out;
   for (const auto& [reader, outputs] : state.inputs)
     for (size_t i = 0; outputs.is_keyed() && i < outputs.length(); ++i)
       if (passes::suspicion_of(outputs.key(i)) != passes::Suspicion::Setting)
-        add_possible_secrets(outputs.element(i), texts);
-  SecretCopies out;
-  for (const std::string& text : texts) out.add(Value::string(text));
+        outputs.element(i).walk([&](std::span<const PathStep>, const Value& part) {
+          if (!part.is_compound() && !passes::is_identifier_text(scalar_text(part))) out.add(part);
+          return true;
+        });
   return out;
 }
 

@@ -44,10 +44,10 @@ SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSourc
       sources_.insert(text);
       flow_.outlines.erase(text);
     } else {
-      for (const std::string_view part : passes::secret_parts(text)) add_secret(std::string(part));
+      for (const std::string_view part : passes::secret_parts(text)) flow_.secrets.emplace(part);
       add_outline(text, without_secret_parts(text));
     }
-    add_secret(text);
+    if (!text.empty()) flow_.secrets.insert(text);
   };
   for (const auto& body : program.bodies)
     body->insts.each([&](InstId, const Inst& inst) {
@@ -58,7 +58,7 @@ SecretRecorder::SecretRecorder(const Program& program, const passes::SecretSourc
   for (const auto& [text, outline] : sources->constants) {
     constants_.insert(text);
     add_outline(text, outline);
-    add_secret(text);
+    flow_.secrets.insert(text);
   }
 }
 
@@ -164,15 +164,10 @@ void SecretRecorder::add_repetition(const std::string& text, std::span<const Str
 void SecretRecorder::record(const Value& value, bool is_marked) {
   if (!is_marked && !any(value.deep_marks())) return;
   if (!value.is_compound()) {
-    if (const std::string text = scalar_text(value); !is_public(text)) add_secret(text);
+    if (const std::string text = scalar_text(value); !text.empty() && !is_public(text)) flow_.secrets.insert(text);
   } else if (is_marked || recorded_.try_emplace(value.bits(), value).second) {
     for (const Value& element : value.elements()) record(element, is_marked || any(value.marks()));
   }
-}
-
-void SecretRecorder::add_secret(const std::string& text) {
-  if (!text.empty() && flow_.secrets.insert(text).second && !flow_.outlines.contains(text))
-    copies_.add(Value::string(text));
 }
 
 void SecretRecorder::add_outline(const std::string& text, const std::string& outline) {
@@ -273,7 +268,5 @@ Value SecretRecorder::as_config(const Value& value) {
   record(value);
   return parts_of_outline(masked(value));
 }
-
-void SecretRecorder::finish() { flow_.released = std::move(marker_.released); }
 
 }  // namespace pravo::runtime

@@ -33,9 +33,6 @@ class SecretRecorder {
   bool has_declared() const { return !foreign_.empty(); }
   // One that the text holds; null if there is none.
   const std::string* declared_in(std::string_view text) const { return foreign_.find(text); }
-  bool holds_secret(std::string_view text) const {
-    return flow_.secrets.contains(text) || copies_.find(text) != nullptr;
-  }
   // The secrets in a recorded value, without the templates around them, the longest first.
   std::vector<Str> secrets_in(const Value& value) const;
   // A provider has made the text from these secrets. The rest of it may be shown if it spells out all of them.
@@ -48,12 +45,11 @@ class SecretRecorder {
   Value as_config(const Value& value);
   // Adds the texts of its marked parts to the secrets.
   void record(const Value& value, bool is_marked = false);
-  void finish();
+  void finish() { flow_.released = std::move(marker_.released); }
 
  private:
   Value mark_result(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value);
   bool is_public(std::string_view text) const { return neighbours_.contains(text) && !flow_.secrets.contains(text); }
-  void add_secret(const std::string& text);
   void add_outline(const std::string& text, const std::string& outline);
   void add_neighbours(const Value& value, bool is_released);
   Value masked(const Value& value, bool is_marked = false) const;
@@ -72,7 +68,6 @@ class SecretRecorder {
   TextSet neighbours_;  // marked only because a function has put them into one collection with a secret
   // The outlines of unknown strings, by the address of their refinements, which the value keeps alive.
   std::map<const Refinements*, std::pair<Value, std::string>> unknown_outlines_;
-  SecretCopies copies_;
   SecretCopies foreign_;
   bool needs_declared_ = false;                              // only `nonsensitive` and data sources do
   std::map<std::pair<uint64_t, uint64_t>, Value> recorded_;  // by Value::bits()

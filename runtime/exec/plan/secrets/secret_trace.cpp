@@ -38,7 +38,8 @@ class SecretTrace final : private EffectSource {
     for (const ActionInvocation& invocation : with_.plan.invocations)
       add_config(invocation.address, invocation.config, true);
     for (const OutputInfo& output : interpreter_.root().body().outputs)
-      keep_config(address_of(program_, NameKind::Output, output.name), evaluate(interpreter_.root(), output.inst));
+      keep_config(address_of(program_, NameKind::Output, output.name),
+                  Value::object({{Str(program_.text(output.name)), evaluate(interpreter_.root(), output.inst)}}));
     for (const InstanceChange& change : with_.plan.changes)
       if (!flow_.has_guesses && change.action != Action::NoOp) add_provisioners(change);
     recorder_.finish();
@@ -139,16 +140,14 @@ class SecretTrace final : private EffectSource {
       if (result.pending() && !interpreter_.waiting().empty())
         llvm::append_range(stack, interpreter_.waiting());
       else
-        seal(resource_schema(with_.registry, program_, instance.module->body().resources[instance.resource]),
-             instance.config.emplace(value_of(result)));
+        instance.config = value_of(result);
+      const ResourceInfo& info = instance.module->body().resources[instance.resource];
+      if (const Schema* schema = resource_schema(with_.registry, program_, info); schema != nullptr && instance.config)
+        seal(schema->block, *instance.config);
     }
   }
 
   // A document stays hidden as a whole if the provider calls its argument sensitive.
-  void seal(const Schema* schema, const Value& config) {
-    if (schema != nullptr) seal(schema->block, config);
-  }
-  // The schema has not been applied, so a single block is still a list.
   void seal(const SchemaBlock& block, const Value& config) {
     for (size_t i = 0; config.is_compound() && any(config.deep_marks()) && i < config.length(); ++i) {
       const std::string_view name = config.is_keyed() ? config.key(i).view() : "";
@@ -165,24 +164,18 @@ class SecretTrace final : private EffectSource {
   // An argument as it bears on the `planned` attribute, which may be null.
   Value argument_to_publish(const Value& argument, const Value* planned) const {
     if (planned == nullptr || planned->is_null()) return argument;
-    // Only the walk has had the value, so nothing is known of its sources.
-    if (!argument.is_wholly_known() && planned->is_wholly_known() && !any(planned->deep_marks()))
-      return argument.transform([](std::span<const PathStep>, const Value& part) {
-        return part.is_unknown() ? part.with_marks(MarkSet::Sensitive) : part;
-      });
-    if (!any(planned->deep_marks())) return argument;
-    const bool is_untraced = planned->is_wholly_known();
     // The marks of the plan and the state hide a whole secret more narrowly than the record could.
     const std::vector<Str> declared = secret_texts({planned, 1});
     const auto is_declared = [&](const Str& text) { return llvm::is_contained(declared, text); };
     const bool has_only_declared = !declared.empty() && std::ranges::all_of(secret_texts({&argument, 1}), is_declared);
     return argument.transform([&](std::span<const PathStep> path, const Value& part) {
-      const Value* in_plan = follow_path(*planned, path);
-      if (part.is_unknown() && is_untraced) return Value::unknown(part.type()).with_marks(MarkSet::Sensitive);
+      const Value secret = Value::unknown(part.type()).with_marks(MarkSet::Sensitive);
+      // Only the walk has had the value, so nothing is known of its sources.
+      if (part.is_unknown() && planned->is_wholly_known()) return secret;
       if (!any(part.marks()) || (flow_.has_guesses && recorder_.is_composed(part))) return part;
       if (has_only_declared && part.is_known()) return Value::null(part.type());
-      const bool is_whole = flow_.has_guesses && (in_plan == nullptr || any(in_plan->marks()));
-      return is_whole ? Value::unknown(part.type()).with_marks(MarkSet::Sensitive) : part;
+      const Value* in_plan = follow_path(*planned, path);
+      return flow_.has_guesses && any(in_plan == nullptr ? planned->deep_marks() : in_plan->marks()) ? secret : part;
     });
   }
 
@@ -193,12 +186,9 @@ class SecretTrace final : private EffectSource {
       config = instances_[instance_id(*at.module, at.instruction().payload, at.row)].config.value_or(config);
     } else if (!is_configured) {
       // A key that has left a secret collection may be an earlier secret.
-      if (found.expansions.empty() ||
-          !any(domain_in(*found.expansions.back().module, found.expansions.back().inst).marks))
-        return;
-      const auto& steps = address.resource.module->steps();
-      const size_t depth = found.expansions.back().module->path->steps().size();
-      flow_.keys.emplace((depth < steps.size() ? steps[depth].key : address.key).text.view());
+      if (!found.expansions.empty() &&
+          any(domain_in(*found.expansions.back().module, found.expansions.back().inst).marks))
+        flow_.keys.emplace(found.last_key(address).text.view());
       return;
     }
     if (config.kind() == ValueKind::Object && planned.is_keyed()) {
@@ -242,8 +232,7 @@ class SecretTrace final : private EffectSource {
         slice.add({0, output.inst});
     const auto add_names = [&](const passes::SecretMarker::Site& site) {
       if (const auto found = guesses.find(site); found != guesses.end())
-        for (const std::string& name : found->second)
-          if (!name.empty() && !recorder_.holds_secret(name)) flow_.guesses.insert(name);
+        flow_.guesses.insert(found->second.begin(), found->second.end());
     };
     add_names({});
     slice.run([&](const passes::ValuePart& part) {

@@ -14,9 +14,7 @@ RemovedInstances::RemovedInstances(const PlanParts& parts) {
     const AddressInWalk found = find_in_walk(parts.interpreter, parts.graph, address);
     if (found.instance.module != nullptr || found.expansions.empty()) continue;
     const ValueRef expansion = found.expansions.back();
-    const auto& steps = address.resource.module->steps();
-    const size_t depth = expansion.module->path->steps().size();
-    const InstanceKey& key = depth < steps.size() ? steps[depth].key : address.key;
+    const InstanceKey& key = found.last_key(address);
     removed_[{std::string(expansion.module->path->text()), expansion.inst.index}].emplace(
         key.kind == InstanceKey::Kind::Number ? std::to_string(key.number) : std::string(key.text.view()), address);
   }
