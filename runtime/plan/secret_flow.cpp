@@ -25,11 +25,9 @@ Value json_document(std::string_view text) {
 }
 
 Value with_loose_parts(const Value& compound, llvm::function_ref<Value(const Value&)> part_of) {
-  std::vector<Value> parts;
-  parts.reserve(compound.length());
-  for (const Value& element : compound.elements()) parts.push_back(part_of(element));
-  const bool has_keys = compound.is_keyed();
-  return has_keys ? Value::object(compound.keys(), std::move(parts)) : Value::tuple(std::move(parts));
+  std::vector<Value> parts(compound.length());
+  std::ranges::transform(compound.elements(), parts.begin(), part_of);
+  return compound.is_keyed() ? Value::object(compound.keys(), std::move(parts)) : Value::tuple(std::move(parts));
 }
 
 Value parts_of_outline(const Value& outline) {

@@ -38,10 +38,6 @@ void KnownSecrets::add(const Value& value) {
     (any(value.deep_marks() & MarkSet::Ephemeral) ? ephemeral_ : sensitive_).push_back(value);
 }
 
-void KnownSecrets::add_notes(std::string_view notes) { coarse_.add(texts_of_notes(notes)); }
-
-void KnownSecrets::release_ephemeral() { cut_up(ephemeral_); }
-
 void KnownSecrets::cut_up(std::vector<Value>& values) {
   const std::vector<Str> texts = secret_texts(values);
   coarse_.add(texts);

@@ -18,9 +18,9 @@ class KnownSecrets {
   // The marked parts of a value. It is looked at when a filter is asked for, which most runs never do.
   void add(const Value& value);
   // Unlike a secret's, the short pieces of notes mean nothing.
-  void add_notes(std::string_view notes);
+  void add_notes(std::string_view notes) { coarse_.add(texts_of_notes(notes)); }
   // Keeps no ephemeral value any longer, only the pieces by which filters know it.
-  void release_ephemeral();
+  void release_ephemeral() { cut_up(ephemeral_); }
 
   // For words that are about something else: only longer pieces are taken out.
   const SecretFilter& coarse();

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "ir/base/encoding.h"
+#include "ir/base/unicode.h"
 
 namespace pravo::runtime {
 
@@ -36,14 +37,6 @@ void add(Reading& out, char c, Reading::Range range) {
   out.from.push_back(range);
 }
 
-void add_utf8(Reading& out, uint32_t character, Reading::Range range) {
-  if (character < 0x80) return add(out, static_cast<char>(character), range);
-  const int more = character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;
-  constexpr uint32_t kFirst[] = {0, 0xC0, 0xE0, 0xF0};
-  add(out, static_cast<char>(kFirst[more] | character >> 6 * more), range);
-  for (int i = more - 1; i >= 0; --i) add(out, static_cast<char>(0x80 | (character >> 6 * i & 0x3F)), range);
-}
-
 // `\"`, `\n`, `\u0022`, `\x22`: strings of JSON, and of most languages.
 Reading without_escapes(const Reading& in) {
   constexpr std::string_view kLetters = "nrtbfva0";
@@ -66,14 +59,13 @@ Reading without_escapes(const Reading& in) {
         end += 6;
       }
     const Reading::Range whole{in.from[i].begin, in.from[end - 1].end};
+    const size_t known = kLetters.find(c);
+    StrBuilder meant;
     if (code && digits > 2 && *code < 0x110000)
-      add_utf8(out, *code, whole);
-    else if (code)
-      add(out, static_cast<char>(*code), whole);
-    else if (size_t known = kLetters.find(c); known != std::string_view::npos)
-      add(out, kMeant[known], whole);
+      append_utf8(meant, *code);
     else
-      add(out, c, whole);
+      meant.append(code ? static_cast<char>(*code) : known == std::string_view::npos ? c : kMeant[known]);
+    for (const char byte : meant.view()) add(out, byte, whole);
     i = end;
   }
   return out;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cstring>
 #include <utility>
 
 #include "ir/base/check.h"
@@ -25,8 +26,7 @@ uint64_t packed(std::string_view piece) {
 size_t mixed(uint64_t piece) { return piece * 0x9E3779B97F4A7C15 >> 20; }
 
 void overwrite(std::vector<uint64_t>& table) {
-  volatile uint64_t* piece = table.data();
-  for (size_t i = 0; i < table.size(); ++i) piece[i] = 0;
+  if (!table.empty()) explicit_bzero(table.data(), table.size() * sizeof table[0]);
 }
 
 }  // namespace
@@ -77,16 +77,13 @@ void SecretFilter::add(std::span<const Str> secrets) {
 
 void SecretFilter::insert(uint64_t piece) {
   if (count_ * 2 >= table_.size()) grow();
-  size_t at = mixed(piece) & (table_.size() - 1);
-  while (table_[at] != 0 && table_[at] != piece) at = (at + 1) & (table_.size() - 1);
-  if (table_[at] == 0) ++count_;
-  table_[at] = piece;
+  if (std::exchange(table_[slot_of(piece)], piece) == 0) ++count_;
 }
 
-bool SecretFilter::has(uint64_t piece) const {
+size_t SecretFilter::slot_of(uint64_t piece) const {
   size_t at = mixed(piece) & (table_.size() - 1);
   while (table_[at] != 0 && table_[at] != piece) at = (at + 1) & (table_.size() - 1);
-  return table_[at] != 0;
+  return at;
 }
 
 void SecretFilter::grow() {

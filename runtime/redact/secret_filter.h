@@ -40,7 +40,8 @@ class SecretFilter {
  private:
   using Flags = std::vector<bool>;
   void insert(uint64_t piece);
-  bool has(uint64_t piece) const;
+  size_t slot_of(uint64_t piece) const;
+  bool has(uint64_t piece) const { return table_[slot_of(piece)] != 0; }
   void grow();
   void find(std::string_view text, std::span<const Str> readable, Flags& hidden) const;
   std::vector<SecretMatch> matches(std::string_view text) const;

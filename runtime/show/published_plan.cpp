@@ -59,10 +59,6 @@ std::string PublishedPlan::message(const std::string& text) const {
   return found == redactions_.texts.end() ? text : found->second;
 }
 
-std::string PublishedPlan::without_keys(std::string text) const {
-  return runtime::without_keys(std::move(text), redactions_.keys);
-}
-
 std::string redaction_key(const InstanceChange& change, bool is_drift) {
   return fmt::format("{} {} {}", is_drift ? "drift" : "change", change.address.to_string(), change.deposed);
 }

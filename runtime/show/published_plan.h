@@ -12,6 +12,9 @@ enum class View : uint8_t {
   Sensitive,  // -show-sensitive
 };
 
+// Shows each of these instance keys as `["..."]`.
+std::string without_keys(std::string text, const std::vector<std::string>& keys);
+
 class PublishedPlan {
  public:
   PublishedPlan(const Plan& plan, View view);
@@ -25,15 +28,12 @@ class PublishedPlan {
   Value config_of(const ActionInvocation& invocation) const;
   // Of a pre-flight check or a condition, or the id of an import.
   std::string message(const std::string& text) const;
-  std::string without_keys(std::string text) const;
+  std::string without_keys(std::string text) const { return runtime::without_keys(std::move(text), redactions_.keys); }
 
  private:
   const Plan& plan_;
   const Redactions& redactions_;
 };
-
-// Shows each of these instance keys as `["..."]`.
-std::string without_keys(std::string text, const std::vector<std::string>& keys);
 
 // In Redactions::values.
 std::string redaction_key(const InstanceChange& change, bool is_drift);

@@ -218,11 +218,9 @@ Value ValueRedactor::part(const Value& value, const Place& place) {
   if (value.is_unknown() && is_recording_ && !place.given.empty()) return outlines_of(place.given);
   if (!value.is_compound()) {
     const Value shown = scalar(value, place);
-    const bool hides_nothing =
-        scalar_text(shown).find(kWithheldText.substr(0, kWithheldText.size() - 1)) == std::string::npos;
-    return hides_nothing && value.is_known() && !place.given.empty() && opened_.contains(scalar_text(value))
-               ? value.with_marks(MarkSet::Sensitive)
-               : shown;
+    const bool is_opened = value.is_known() && !place.given.empty() && opened_.contains(scalar_text(value));
+    const bool hides_nothing = scalar_text(shown).find("(withheld") == std::string::npos;
+    return is_opened && hides_nothing ? value.with_marks(MarkSet::Sensitive) : shown;
   }
   if (has_secret_keys(value, place)) return withhold(value, place);
   std::vector<Value> parts;
