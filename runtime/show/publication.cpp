@@ -149,7 +149,9 @@ class PlanRedactor {
     const ResourceAddress& resource = change.address.resource;
     const Value old = parse_record(stored, flow_.has_guesses);
     ValueRedactor::Change sides{change.before, change.after, {}, old, resource.type, resource.name, is_drift};
-    sides.is_unchanged = seeks_declared_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address);
+    // The text does not use the outlines of a record, which may hide a declared secret behind `nonsensitive`.
+    sides.is_unchanged = seeks_declared_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address) &&
+                         (flow_.has_guesses || stored.find(kWithheldText) == std::string_view::npos);
     if (sides.is_unchanged || any(change.before.deep_marks() | change.after.deep_marks()))
       sides.schema = schemas_.schema(change.provider, resource, change.before.is_null() ? change.after : change.before);
     Attributes record = add(redaction_key(change, is_drift), address, sides, change.is_news());

@@ -255,7 +255,8 @@ bool ValueRedactor::is_copy(std::string_view text) const {
 
 Value ValueRedactor::scalar(const Value& value, Place place) {
   const std::string text = scalar_text(value);
-  if (trim(text).empty() || secrets_.flow.released.contains(text)) return value;
+  if (trim(text).empty() || (secrets_.flow.released.contains(text) && (guesses_ || !secrets_.holds_declared(text))))
+    return value;
   if (guesses_ && passes::is_named_secret(value, place.suspicion)) return withhold(value, place);
   place.is_doubted &= guesses_;
   if (std::optional<Value> script = decoded(value, place)) return *script;

@@ -97,6 +97,12 @@ class Destroys(Case):
         self.assertIn("-show-sensitive", text)
         self.assertIn("as mormat", self.out("plan", "-destroy", "-show-sensitive"))
 
+    def test_a_secret_behind_nonsensitive(self):
+        self.write(VARIABLES + data("a", "input = nonsensitive(var.word)") +
+                   data("b", 'input = "as ${nonsensitive(var.word)}"'))
+        self.apply()
+        self.assertNotIn("mormat", self.out("plan", "-destroy"))
+
 
 if __name__ == "__main__":
     unittest.main()
