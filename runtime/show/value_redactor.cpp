@@ -9,6 +9,7 @@
 #include "ir/value/json_codec.h"
 #include "ir/value/with_elements.h"
 #include "passes/analysis/secret_uses.h"
+#include "runtime/plan/object_parts.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/text_parts.h"
@@ -132,8 +133,11 @@ Value ValueRedactor::with_open_documents(const Value& side, bool is_old) {
 }
 
 std::pair<Value, Value> ValueRedactor::redact() {
-  Value before = object(change_.before, true);
-  return {std::move(before), object(change_.after, change_.is_drift)};
+  const Value before = object(change_.before, true);
+  const Value after = object(change_.after, change_.is_drift);
+  if (opened_.empty()) return {before, after};
+  // A diff would call a document that only one side can open "no longer sensitive".
+  return {with_sensitive_of(before, after), with_sensitive_of(after, before)};
 }
 
 std::vector<std::pair<Str, Value>> ValueRedactor::record() {

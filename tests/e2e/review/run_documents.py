@@ -25,7 +25,7 @@ class Case(ProjectCase):
 class Documents(Case):
     def test_both_hosts_are_shown(self):
         for value in (DOCUMENT, '"pg://app:${var.word}@${var.host}"', f"{{ env = {DOCUMENT} }}",
-                      "yamlencode({ host = var.host, login = var.word })",
+                      'format("%s %q", var.host, var.word)', "yamlencode({ host = var.host, login = var.word })",
                       DOCUMENT.replace("var.word", "random_password.p.result")):
             self.fresh_directory()
             self.write(VARIABLES + data("a", f"triggers_replace = {value}") + 'resource "random_password" "p" { length = 20 }')
@@ -57,7 +57,7 @@ class Documents(Case):
         self.write(VARIABLES + data("a", f"triggers_replace = {DOCUMENT}"))
         self.apply()
         self.write("terraform.tfstate", self.read("terraform.tfstate").replace("pravo_hidden", "other"))
-        self.assertNotIn("staging.internal", self.comment(MOVE))
+        self.assertNotRegex(self.comment(MOVE), "staging.internal|no longer sensitive")
 
 
 class Keys(Case):
