@@ -120,6 +120,8 @@ class Digests(DigestCase):
             self.fresh_directory()
             more = (item("literal", f'"{word}"') + item("whole", "var.plain") + 'variable "plain" {}\n'
                     + item("hashed", '"${sha256(var.db_password)} ${var.fleeting} ${var.host}"')
+                    + item("released", '"${nonsensitive(substr(var.declared, 0, 2))} ${var.fleeting} ${var.host}"')
+                    + item("boolean", '"${startswith(var.declared, "H")} ${var.fleeting} ${var.host}"')
                     + item("of_file", '"${var.other} ${var.fleeting} ${var.host}"') + 'variable "other" {}\n')
             self.write({**files, "more.tf": more, "secrets.tfvars": f'other = "{word}"\n'})
             self.pravoc("init")

@@ -25,6 +25,16 @@ Value stand_in(const SchemaBlock& schema) {
   return Value::object(std::move(attributes));
 }
 
+// A review shows them, but a digest must not.
+Value without_secret_booleans(const Value& value, bool is_secret) {
+  is_secret |= any(value.marks());
+  if (value.kind() == ValueKind::Bool && is_secret) return Value::unknown(value.type()).with_marks(MarkSet::Sensitive);
+  if (!value.is_compound() || (!is_secret && !any(value.deep_marks()))) return value;
+  std::vector<Value> parts;
+  for (const Value& part : value.elements()) parts.push_back(without_secret_booleans(part, is_secret));
+  return with_elements(value.without_marks(MarkSet::Sensitive), std::move(parts)).with_marks(value.marks());
+}
+
 // An object that fills a secret argument is taken for a secret as a whole, although its `host` is none.
 Value with_open_settings(const Value& value, const Value& marked) {
   if (any(value.marks()) || !any(marked.marks()) || !marked.is_keyed()) return marked;
@@ -66,8 +76,12 @@ InterpreterOptions InputReplay::options() {
   out.oracle = nullptr;
   if (withholds_) hide_ephemeral_inputs(program_, out);
   out.mark_value = [this](const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
+    if (withholds_ && body.inst(id).kind == OpKind::MarkRemove) return *operands[0];
     if (!is_generated_anew(program_, body.inst(id)))
-      return withholds_ ? with_open_settings(value, recorder_.mark(body, id, operands, value)) : value;
+      return withholds_
+                 ? with_open_settings(value, recorder_.mark(body, id, operands,
+                                                            without_secret_booleans(value, any(body.inst(id).marks))))
+                 : value;
     if (withholds_) return Value::unknown(Type::string()).with_marks(value.marks() | MarkSet::Sensitive);
     // The text that `bcrypt` hashes is an input.
     return operands.empty() ? Value::string(kStandIn) : *operands[0];
