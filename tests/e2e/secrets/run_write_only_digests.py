@@ -151,6 +151,7 @@ class Digests(DigestCase):
         for key in ("", "x" * 32):
             said = self.says("plan -var=revision=2 -var=fleeting=new", "is not the key", PRAVO_WRITE_ONLY_KEY=key)
             self.assertNotIn("warning", said.lower())
+        self.says("plan -var=revision=3", "is not the key")
         self.says("plan", "at least 32 characters", code=1, PRAVO_WRITE_ONLY_KEY="short")
 
     def test_a_change_that_does_not_send_keeps_the_record(self):

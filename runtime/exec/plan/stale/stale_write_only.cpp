@@ -193,13 +193,16 @@ void StaleCheck::check(const InstanceAddress& address, const ResourceInfo& info,
   const std::vector<WriteOnlyArgument> arguments = write_only_arguments(schema, *object);
   for (size_t i = 0; i < arguments.size(); ++i) {
     const WriteOnlyArgument& argument = arguments[i];
-    if (change != nullptr && sends(*change, argument)) continue;
+    const auto digest = facts.digests.find(name_in_record(arguments, i));
+    const bool is_sent = change != nullptr && sends(*change, argument);
+    // Sending it without the key would drop the keyed digest.
+    if (is_sent && (digest == facts.digests.end() || digest->second != DigestComparison::OtherKey)) continue;
     const ChangePath path =
-        traces ? ChangedSourceSearch(with_, interpreter, removed_, facts.is_known).find(config, part_at(argument.path))
-               : ChangePath();
+        traces && !is_sent
+            ? ChangedSourceSearch(with_, interpreter, removed_, facts.is_known).find(config, part_at(argument.path))
+            : ChangePath();
     const std::string name = argument_name(argument.path);
     if (path.empty()) {
-      const auto digest = facts.digests.find(name_in_record(arguments, i));
       if (digest == facts.digests.end()) continue;
       if (digest->second != DigestComparison::Differs) {
         uncompared_[digest->second].push_back(fmt::format("`{}` of `{}`", name, address.to_string()));
