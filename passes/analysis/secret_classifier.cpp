@@ -208,8 +208,9 @@ std::vector<std::string_view> secret_parts(std::string_view text) {
       R"((?:--[\w-]*(?:password|secret|token|api-key) +["']?|(?: -u|--user) ["']?[\w.@-]+:)([^\s"'$(\\-][^\s"']{5,}))");
   static const RE2 kHeader(R"(\b(?:Bearer|Basic) ([\w.~+/=-]{16,}))");
   static const RE2 kStatement(R"((?i)(?:password|identified by) '([^'$(][^']*)')");
-  for (const RE2* pattern : {&kLogin, &kElement, &kOption, &kHeader, &kStatement})
-    if (text.find_first_of("@< ") != std::string_view::npos)
+  for (const auto& [pattern, needed] :
+       {std::pair(&kLogin, '@'), {&kElement, '<'}, {&kOption, ' '}, {&kHeader, ' '}, {&kStatement, ' '}})
+    if (text.find(needed) != std::string_view::npos)
       for (re2::StringPiece rest(text.data(), text.size()), found; RE2::FindAndConsume(&rest, *pattern, &found);)
         out.emplace_back(found.data(), found.size());
   std::ranges::sort(out, {}, [](std::string_view part) { return part.data(); });

@@ -91,6 +91,8 @@ Reading without_percents(const Reading& in) {
 // The digits of `bits` each in [first, last) as bytes. Line ends between them are left out.
 Reading of_digits(const Reading& in, size_t first, size_t last, int bits) {
   Reading out;
+  out.text.reserve(last - first);
+  out.from.reserve(last - first);
   uint32_t held = 0;
   int count = 0;
   uint32_t begin = 0;

@@ -23,8 +23,6 @@ uint64_t packed(std::string_view piece) {
   return out;
 }
 
-size_t mixed(uint64_t piece) { return piece * 0x9E3779B97F4A7C15 >> 20; }
-
 void overwrite(std::vector<uint64_t>& table) {
   if (!table.empty()) explicit_bzero(table.data(), table.size() * sizeof table[0]);
 }
@@ -81,7 +79,7 @@ void SecretFilter::insert(uint64_t piece) {
 }
 
 size_t SecretFilter::slot_of(uint64_t piece) const {
-  size_t at = mixed(piece) & (table_.size() - 1);
+  size_t at = (piece * 0x9E3779B97F4A7C15 >> 20) & (table_.size() - 1);
   while (table_[at] != 0 && table_[at] != piece) at = (at + 1) & (table_.size() - 1);
   return at;
 }

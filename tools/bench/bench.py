@@ -7,6 +7,7 @@ both; medians are compared. Commands:
   check    `pravoc check` with an empty cache (cold) and with a filled one (warm), against `terraform validate`
   plan     `plan -out=FILE` without a state
   apply    `apply FILE` of that plan
+  auto     `apply -auto-approve` without a state
   noop     `plan` on the applied state: it finds nothing to do, or the benchmark fails
   destroy  `destroy -auto-approve` of the applied state
   read     `state list` of the applied state: what it takes to read it
@@ -34,7 +35,7 @@ import gen  # noqa: E402
 from execution import MEASURE_SMALL, Failed, complete, measure  # noqa: E402
 from report import finished, medians, report, write_json  # noqa: E402
 
-COMMANDS = ["check", "plan", "apply", "noop", "destroy", "read"]
+COMMANDS = ["check", "plan", "apply", "auto", "noop", "destroy", "read"]
 ON_STATE = ("noop", "destroy", "read")
 
 
@@ -87,6 +88,7 @@ class Case:
             "check": ["check", "."] if tool == "pravoc" else ["validate", "-no-color"],
             "plan": ["plan", *quiet, f"-out={plan}"],
             "apply": ["apply", *quiet, plan],
+            "auto": ["apply", *quiet, "-auto-approve"],
             # Its exit code for changes is 2, which is a failure here.
             "noop": ["plan", *quiet, "-detailed-exitcode"],
             "destroy": ["destroy", *quiet, "-auto-approve"],

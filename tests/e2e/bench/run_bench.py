@@ -26,4 +26,4 @@ with tempfile.TemporaryDirectory() as folder:
 bad = [c for c in cases if any("wall" not in r for r in c["results"].values())]
 print(f"{len(cases)} cases, {len(bad)} without figures")
 # Ten shapes, two sizes, six commands.
-sys.exit(1 if bad or len(cases) != 132 else 0)
+sys.exit(1 if bad or len(cases) != 154 else 0)

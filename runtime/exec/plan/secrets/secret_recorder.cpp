@@ -223,8 +223,7 @@ bool SecretRecorder::hides_only_composed(const Value& value, bool is_marked) con
   if (!is_marked && !any(value.deep_marks())) return true;
   if (value.is_compound())
     return std::ranges::all_of(value.elements(), [&](const Value& one) { return hides_only_composed(one, is_marked); });
-  const std::string text = scalar_text(value);
-  return is_public(text) || scalar_text(masked(value, true)) == kWithheldText || is_composed(value);
+  return is_public(scalar_text(value)) || scalar_text(masked(value, true)) == kWithheldText || is_composed(value);
 }
 
 // The apply will complete the text, and the record needs to know which parts of it are public.
@@ -264,9 +263,8 @@ std::optional<std::string> SecretRecorder::outline_of(const Inst& inst, ValueRef
 }
 
 Value SecretRecorder::as_config(const Value& value) {
-  if (!any(value.deep_marks())) return value;
   record(value);
-  return parts_of_outline(masked(value));
+  return any(value.deep_marks()) ? parts_of_outline(masked(value)) : value;
 }
 
 }  // namespace pravo::runtime
