@@ -54,8 +54,7 @@ bool stores(const Value& value, const Str& secret) {
 bool has_withheld(const Value& value) {
   const auto holds = [](const Str& text) { return text.view().find(kWithheld) != std::string_view::npos; };
   if (!value.is_compound()) return value.kind() == ValueKind::String && holds(value.as_str());
-  const bool has_keys = value.is_keyed();
-  return (has_keys && std::ranges::any_of(value.keys().all(), holds)) ||
+  return (value.is_keyed() && std::ranges::any_of(value.keys().all(), holds)) ||
          std::ranges::any_of(value.elements(), has_withheld);
 }
 

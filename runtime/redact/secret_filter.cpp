@@ -85,8 +85,7 @@ size_t SecretFilter::slot_of(uint64_t piece) const {
 }
 
 void SecretFilter::grow() {
-  std::vector<uint64_t> old(std::max<size_t>(64, table_.size() * 2), 0);
-  old.swap(table_);
+  auto old = std::exchange(table_, std::vector<uint64_t>(std::max<size_t>(64, table_.size() * 2), 0));
   count_ = 0;
   for (uint64_t piece : old)
     if (piece != 0) insert(piece);

@@ -74,16 +74,14 @@ class PlanRedactor {
   bool is_review() const { return out_ == &plan_.review.redactions; }
 
   const SecretCopies& declared() {
-    if (!declared_) declared_.emplace(declared_secrets(plan_, schemas_.registry()));
-    return *declared_;
+    return declared_ ? *declared_ : declared_.emplace(declared_secrets(plan_, schemas_.registry()));
   }
 
   void add_messages() {
-    // Most plans have no such text.
-    std::unique_ptr<const MessageRedactor> messages;
+    std::optional<MessageRedactor> messages;  // most plans have no such text
     const auto add_text = [&](const std::string& text, std::string_view address) {
       if (!flow_.has_guesses && secrets_.copies.find(text) == nullptr) return;
-      if (!messages) messages = std::make_unique<MessageRedactor>(flow_, out_->keys);
+      if (!messages) messages.emplace(flow_, out_->keys);
       std::string shown = holds_declared(text) ? std::string(SecretFilter::kShown) : messages->shown(text, address);
       if (shown != text) out_->texts.emplace(text, std::move(shown));
     };
@@ -99,7 +97,8 @@ class PlanRedactor {
   bool needs_search(const Value& before, const Value& after, bool is_news) const {
     // An apply must record the copies of an object's own secrets, whether or not its plan was published.
     if (out_ == nullptr) return is_news && any(after.deep_marks());
-    return is_news && (flow_.has_guesses || seeks_declared_ || repeats_own_secret(before) || repeats_own_secret(after));
+    return is_news && (flow_.has_guesses || seeks_declared_ || repeats_own_secret(before) ||
+                       (plan_.declared_flow != nullptr && repeats_own_secret(after)));
   }
 
   Attributes add(const std::string& key, const std::string& address, ValueRedactor::Change change, bool is_news) {
@@ -112,6 +111,7 @@ class PlanRedactor {
         !needs_search(change.before, change.after, is_news))
       return {};
     ValueRedactor redactor(secrets_, change);
+    if (!is_shown && change.before.is_null()) return redactor.record();
     std::pair<Value, Value> shown = redactor.redact();
     if (is_shown && (shown.first.bits() != change.before.bits() || shown.second.bits() != change.after.bits())) {
       out_->values[key] = std::move(shown);

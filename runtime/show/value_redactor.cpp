@@ -142,7 +142,7 @@ std::pair<Value, Value> ValueRedactor::redact() {
 
 std::vector<std::pair<Str, Value>> ValueRedactor::record() {
   std::vector<std::pair<Str, Value>> out;
-  if (change_.after.kind() != ValueKind::Object || (numbers_.empty() && !has_secrets_)) return out;
+  if (change_.after.kind() != ValueKind::Object || (numbers_.empty() && !has_secrets_ && own_.empty())) return out;
   is_recording_ = true;
   const Value shown = object(change_.after, false);
   for (size_t i = 0; i < shown.length(); ++i)
@@ -351,11 +351,11 @@ std::optional<Value> ValueRedactor::document(const std::string& text, Place plac
 }
 
 std::string ValueRedactor::placeholder(std::string_view secret, const Place& place) {
+  if (!place.given.empty()) own_.add(Value::string(secret));
   if (is_recording_) return std::string(kWithheldText);
-  const auto [entry, is_new] = numbers_.try_emplace(std::string(secret), numbers_.size() + 1);
-  if (is_new && !place.given.empty()) own_.add(Value::string(secret));
+  const size_t number = numbers_.try_emplace(std::string(secret), numbers_.size() + 1).first->second;
   if (place.is_old && !place.given.empty() && !change_.record.is_null()) old_secrets_.emplace(secret);
-  return fmt::format("(withheld {})", entry->second);
+  return fmt::format("(withheld {})", number);
 }
 
 Value ValueRedactor::withhold(const Value& value, const Place& place, std::string_view outline) {

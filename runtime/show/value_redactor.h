@@ -41,7 +41,7 @@ class ValueRedactor {
 
   // Each withheld string is `(withheld N)`, with one number for equal strings, so that a diff still tells what changes.
   std::pair<Value, Value> redact();
-  // After redact(): the attributes of `after` that have a hidden part, with kWithheldText in its place.
+  // The attributes of `after` that have a hidden part, with kWithheldText in its place. It follows any redact().
   std::vector<std::pair<Str, Value>> record();
 
   size_t withheld() const { return numbers_.size(); }

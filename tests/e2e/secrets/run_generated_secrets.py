@@ -94,7 +94,7 @@ class Deferral(ProjectCase):
             self.new_key()
             self.write(source + request("a", key="ephemeral.local_command.key.stdout"))
             self.assertIn("2 added", self.apply().stdout)
-            self.assertIn("ephemeral.local_command.key: Opening", self.out("plan", "-json", "-detailed-exitcode"))
+            self.assertIn("ephemeral.local_command.key: open started", self.out("plan", "-json", "-detailed-exitcode"))
 
     def test_a_provider_waits_in_opentofus_dialect(self):
         self.new_key()

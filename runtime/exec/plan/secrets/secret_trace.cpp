@@ -163,7 +163,8 @@ class SecretTrace final : private EffectSource {
 
   // An argument as it bears on the `planned` attribute, which may be null.
   Value argument_to_publish(const Value& argument, const Value* planned) const {
-    if (planned == nullptr || planned->is_null()) return argument;
+    if (planned == nullptr || planned->is_null() || (argument.is_wholly_known() && !any(planned->deep_marks())))
+      return argument;
     // The marks of the plan and the state hide a whole secret more narrowly than the record could.
     const std::vector<Str> declared = secret_texts({planned, 1});
     const auto is_declared = [&](const Str& text) { return llvm::is_contained(declared, text); };
@@ -192,10 +193,9 @@ class SecretTrace final : private EffectSource {
       return;
     }
     if (config.kind() == ValueKind::Object && planned.is_keyed()) {
-      std::vector<Value> arguments;
-      arguments.reserve(config.length());
+      std::vector<Value> arguments(config.length());
       for (size_t i = 0; i < config.length(); ++i)
-        arguments.push_back(argument_to_publish(config.element(i), planned.find(config.key(i))));
+        arguments[i] = argument_to_publish(config.element(i), planned.find(config.key(i)));
       config = with_elements(config, std::move(arguments));
     }
     keep_config(address.to_string(), config);
