@@ -116,12 +116,13 @@ class Digests(DigestCase):
     def test_no_digest_without_the_key_depends_on_a_secret(self):
         files, _ = self.matrix()
         stored = []
-        for word in ("Harbour-Lamp-1", "Meadow-Stone-22"):
+        for word in ("Harbour-Lamp-1", "Meadow-Stone-2-2"):
             self.fresh_directory()
             more = (item("literal", f'"{word}"') + item("whole", "var.plain") + 'variable "plain" {}\n'
                     + item("hashed", '"${sha256(var.db_password)} ${var.fleeting} ${var.host}"')
                     + item("released", '"${nonsensitive(substr(var.declared, 0, 2))} ${var.fleeting} ${var.host}"')
                     + item("boolean", '"${startswith(var.declared, "H")} ${var.fleeting} ${var.host}"')
+                    + item("counted", 'jsonencode({ host = var.host, all = split("-", var.declared) })')
                     + item("of_file", '"${var.other} ${var.fleeting} ${var.host}"') + 'variable "other" {}\n')
             self.write({**files, "more.tf": more, "secrets.tfvars": f'other = "{word}"\n'})
             self.pravoc("init")

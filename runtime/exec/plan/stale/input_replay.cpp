@@ -25,14 +25,11 @@ Value stand_in(const SchemaBlock& schema) {
   return Value::object(std::move(attributes));
 }
 
-// A review shows them, but a digest must not.
-Value without_secret_booleans(const Value& value, bool is_secret) {
-  is_secret |= any(value.marks());
-  if (value.kind() == ValueKind::Bool && is_secret) return Value::unknown(value.type()).with_marks(MarkSet::Sensitive);
-  if (!value.is_compound() || (!is_secret && !any(value.deep_marks()))) return value;
-  std::vector<Value> parts;
-  for (const Value& part : value.elements()) parts.push_back(without_secret_booleans(part, is_secret));
-  return with_elements(value.without_marks(MarkSet::Sensitive), std::move(parts)).with_marks(value.marks());
+// No secret enters the evaluation, so not even the number of its parts, or a condition on it, reaches a digest.
+Value without_secrets(const Value& value, MarkSet declared = MarkSet::None) {
+  return value.with_marks(declared).transform([](std::span<const PathStep>, const Value& part) {
+    return any(part.marks()) && part.is_known() ? Value::unknown(part.type()).with_marks(part.marks()) : part;
+  });
 }
 
 // An object that fills a secret argument is taken for a secret as a whole, although its `host` is none.
@@ -76,12 +73,12 @@ InterpreterOptions InputReplay::options() {
   out.oracle = nullptr;
   if (withholds_) hide_ephemeral_inputs(program_, out);
   out.mark_value = [this](const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
-    if (withholds_ && body.inst(id).kind == OpKind::MarkRemove) return *operands[0];
-    if (!is_generated_anew(program_, body.inst(id)))
-      return withholds_
-                 ? with_open_settings(value, recorder_.mark(body, id, operands,
-                                                            without_secret_booleans(value, any(body.inst(id).marks))))
-                 : value;
+    const Inst& inst = body.inst(id);
+    if (!is_generated_anew(program_, inst)) {
+      if (!withholds_) return value;
+      const MarkSet declared = inst.kind == OpKind::MarkRemove ? MarkSet::None : inst.marks;
+      return without_secrets(with_open_settings(value, recorder_.mark(body, id, operands, value)), declared);
+    }
     if (withholds_) return Value::unknown(Type::string()).with_marks(value.marks() | MarkSet::Sensitive);
     // The text that `bcrypt` hashes is an input.
     return operands.empty() ? Value::string(kStandIn) : *operands[0];
@@ -126,7 +123,8 @@ std::optional<Value> InputReplay::argument(const InstanceAddress& address, const
 EffectResult InputReplay::instance(ModuleInstance& module, uint32_t resource, uint32_t row) {
   const ResourceInfo& info = module.body().resources[resource];
   const DependencyGraph& graph = with_.context.order->graph;
-  if (info.mode == ResourceMode::Ephemeral && withholds_)
+  // Only the other state knows which of its outputs are sensitive. The plan traces their changes anyway.
+  if (withholds_ && (info.mode == ResourceMode::Ephemeral || with_.walk.reads_other_state(info)))
     return {EffectResult::State::Ready, Value::unknown().with_marks(MarkSet::Ephemeral), 0};
   if (info.mode == ResourceMode::Ephemeral && is_generated_anew(with_, graph.resource(module.static_module, resource)))
     return {EffectResult::State::Ready, stand_in(with_.walk.schema(info)->block), 0};
@@ -135,7 +133,8 @@ EffectResult InputReplay::instance(ModuleInstance& module, uint32_t resource, ui
   if (walked.module != nullptr && with_.instances.has_module(walked.module->index))
     if (const std::vector<Row>& rows = with_.instances.group(*walked.module, resource).rows;
         walked.row < rows.size() && rows[walked.row].state == Row::State::Done && !rows[walked.row].value.is_null())
-      return {EffectResult::State::Ready, rows[walked.row].value, 0};
+      return {EffectResult::State::Ready, withholds_ ? without_secrets(rows[walked.row].value) : rows[walked.row].value,
+              0};
   // Unlike an unknown value, this is not kept for the instances that come later.
   return {EffectResult::State::Pending, {}, 0};
 }

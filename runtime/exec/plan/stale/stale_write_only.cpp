@@ -230,7 +230,7 @@ void StaleCheck::note_uncompared() {
     parts.push_back(fmt::format("{} for {}{}",
                                 reason == DigestComparison::NoRecord
                                     ? "no digest is recorded"
-                                    : "PRAVO_WRITE_ONLY_KEY is not the key that was used",
+                                    : "PRAVO_WRITE_ONLY_KEY is unset, or is not the key that was used",
                                 names.front(), names.size() == 1 ? "" : fmt::format(" and {} more", names.size() - 1)));
   if (!parts.empty()) with_.diags.emit({}, diag::WriteOnlyUncompared, fmt::format("{}", fmt::join(parts, "; ")));
 }
