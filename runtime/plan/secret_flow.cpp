@@ -63,6 +63,19 @@ Value parse_record(std::string_view stored, bool with_guesses) {
   return parts_of_outline(Value::tuple(std::move(declared)));
 }
 
+void add_unmarked_texts(const Value& value, TextSet& out) {
+  if (any(value.marks()) || value.is_null()) return;
+  for (size_t i = 0; value.is_compound() && i < value.length(); ++i) {
+    if (value.is_keyed()) out.emplace(value.key(i).view());
+    add_unmarked_texts(value.element(i), out);
+  }
+  const std::string text = scalar_text(value);
+  if (text.empty() || !out.insert(text).second) return;
+  add_unmarked_texts(json_document(text), out);
+  if (text.find('\n') != std::string::npos)
+    for (const llvm::StringRef line : llvm::split(text, "\n")) out.emplace(line);
+}
+
 bool hides_declared(std::string_view stored) { return stored.find(kDeclaredMember) != std::string_view::npos; }
 
 bool repeats_own_secret(const Value& object) {

@@ -46,6 +46,8 @@ Value with_loose_parts(const Value& compound, llvm::function_ref<Value(const Val
 Value parts_of_outline(const Value& outline);
 // A stored record in the form of SecretFlow::configs; null if there is none.
 Value parse_record(std::string_view stored, bool with_guesses);
+// With the keys, the lines and the parts of JSON documents.
+void add_unmarked_texts(const Value& value, TextSet& out);
 // Whether a stored record hides something that comes from a declared source, and has lost its mark.
 bool hides_declared(std::string_view stored);
 // Whether an unmarked part of the object repeats a marked one.

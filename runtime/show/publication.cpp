@@ -42,7 +42,9 @@ class PlanRedactor {
   }
   PlanRedactor(const PlanRedactor&) = delete;
 
-  bool holds_declared(std::string_view text) { return seeks_declared_ && !text.empty() && declared().is_in(text); }
+  bool holds_declared(std::string_view text) {
+    return seeks_declared_ && declared().is_in(text) && !public_parts_.contains(text);
+  }
 
   void run() {
     for (const InstanceChange& change : plan_.changes) add_object(change, false);
@@ -73,8 +75,13 @@ class PlanRedactor {
 
   bool is_review() const { return out_ == &plan_.review.redactions; }
 
+  // Each string in a marked document counts as a secret, unless its record shows that string.
   const SecretCopies& declared() {
-    return declared_ ? *declared_ : declared_.emplace(declared_secrets(plan_, schemas_.registry()));
+    if (declared_) return *declared_;
+    for (const InstanceChange& change : plan_.changes)
+      if (const InstanceObject* prior = prior_object(plan_, change))
+        add_unmarked_texts(parse_record(prior->hidden, true), public_parts_);
+    return declared_.emplace(declared_secrets(plan_, schemas_.registry()));
   }
 
   void add_messages() {
@@ -126,9 +133,8 @@ class PlanRedactor {
     if (record.empty()) return;
     if (!flow_.has_guesses) {
       // The outlines of this view would put guessed secrets into the record.
-      std::vector<Value> names;
-      names.reserve(record.size());
-      for (const auto& [name, shown] : record) names.push_back(Value::string(name));
+      std::vector<Value> names(record.size());
+      for (size_t i = 0; i < names.size(); ++i) names[i] = Value::string(record[i].first);
       record = {{Str(kDeclaredMember), Value::tuple(std::move(names))}};
     } else if (const Value of_text = json_document(hidden_[key]); of_text.is_compound()) {
       record.emplace_back(of_text.key(0), of_text.element(0));
@@ -195,6 +201,7 @@ class PlanRedactor {
   std::map<std::string, std::string>& hidden_;
   PlanSecrets secrets_;
   TextSet old_secrets_;
+  TextSet public_parts_;
   RegistrySchemas schemas_;
   std::optional<SecretCopies> declared_;
   bool seeks_declared_ = is_review();  // copies of all sensitive values of the plan

@@ -18,20 +18,6 @@ namespace pravo::runtime {
 
 namespace {
 
-// With the keys, the lines and the parts of JSON documents.
-void add_unmarked_texts(const Value& value, TextSet& out) {
-  if (any(value.marks()) || value.is_null()) return;
-  for (size_t i = 0; value.is_compound() && i < value.length(); ++i) {
-    if (value.is_keyed()) out.emplace(value.key(i).view());
-    add_unmarked_texts(value.element(i), out);
-  }
-  const std::string text = scalar_text(value);
-  if (text.empty() || !out.insert(text).second) return;
-  add_unmarked_texts(json_document(text), out);
-  if (text.find('\n') != std::string::npos)
-    for (const llvm::StringRef line : llvm::split(text, "\n")) out.emplace(line);
-}
-
 void add_flattened(const Value& value, std::vector<const Value*>& out) {
   if (!value.is_compound() || value.is_keyed()) return out.push_back(&value);
   for (const Value& element : value.elements()) add_flattened(element, out);
@@ -49,10 +35,9 @@ Type type_of_element(const Type& type, const Value& value, size_t index) {
 // as a whole for one sensitive attribute, and other blocks have attributes with the same names.
 Value without_schema_names(const Value& value, const Type& type) {
   if (!value.is_compound() || type.is_dynamic()) return value;
-  std::vector<Value> parts;
-  parts.reserve(value.length());
+  std::vector<Value> parts(value.length());
   for (size_t i = 0; i < value.length(); ++i)
-    parts.push_back(without_schema_names(value.element(i), type_of_element(type, value, i)));
+    parts[i] = without_schema_names(value.element(i), type_of_element(type, value, i));
   const bool has_own_keys = value.is_keyed() && type.kind() != TypeKind::Object;
   return (has_own_keys ? Value::object(value.keys(), std::move(parts)) : Value::tuple(std::move(parts)))
       .with_marks(value.marks());
@@ -84,9 +69,8 @@ bool is_free_text(std::string_view text) {
 
 // What the configuration says of a value that only the apply will know.
 Value outlines_of(std::span<const Value* const> given) {
-  std::vector<Value> parts;
-  parts.reserve(given.size());
-  for (const Value* one : given) parts.push_back(one->without_deep_marks(MarkSet::Sensitive));
+  std::vector<Value> parts(given.size());
+  for (size_t i = 0; i < given.size(); ++i) parts[i] = given[i]->without_deep_marks(MarkSet::Sensitive);
   return parts.size() == 1 ? parts.front() : Value::tuple(std::move(parts));
 }
 

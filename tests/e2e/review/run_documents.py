@@ -28,7 +28,8 @@ class Documents(Case):
                       'format("%s %q", var.host, var.word)', "yamlencode({ host = var.host, login = var.word })",
                       DOCUMENT.replace("var.word", "random_password.p.result")):
             self.fresh_directory()
-            self.write(VARIABLES + data("a", f"triggers_replace = {value}") + 'resource "random_password" "p" { length = 20 }')
+            self.write(VARIABLES + data("a", f"triggers_replace = {value}") +
+                       'resource "random_password" "p" { length = 20 }')
             self.apply()
             comment = self.comment(MOVE, "-var=word=mormat rotated")
             self.assertRegex(comment, "(?s)staging.internal.*production.internal", value)
@@ -37,9 +38,15 @@ class Documents(Case):
             self.write(VARIABLES)
             self.assertIn("staging.internal", self.comment())
 
+    def test_a_public_part_is_no_secret_elsewhere(self):
+        self.write(VARIABLES + data("a", f"input = {DOCUMENT}") + data("b", "input = var.host"))
+        self.apply()
+        self.assertIn('output = "staging.internal"', " ".join(self.comment(MOVE).split()))
+
     def test_what_is_sensitive_as_a_whole_stays_hidden(self):
         module = {"m/main.tf": 'variable "whole" { sensitive = true }\nvariable "part" {}\n'
-                  'output "whole" { value = var.whole }\n' + block('output "part"', "value = var.part", "sensitive = true")}
+                  'output "whole" { value = var.whole }\n' +
+                  block('output "part"', "value = var.part", "sensitive = true")}
         stored = block('resource "local_sensitive_file" "f"', 'filename = "f"', f"content = {DOCUMENT}")
         for value, more in (
                 (f"sensitive({DOCUMENT})", ""), (f'"as ${{sensitive({DOCUMENT})}}"', ""), ("1", stored),

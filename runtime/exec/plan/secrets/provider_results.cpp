@@ -114,9 +114,8 @@ Value mark_provider_result(SecretRecorder& recorder, const Program& program, con
     return object;
   ResultMarker marker(recorder, program, info, config);
   marker.add_kept_arguments(object);
-  std::vector<Value> attributes;
-  attributes.reserve(object.length());
-  for (size_t i = 0; i < object.length(); ++i) attributes.push_back(marker.attribute(object, i));
+  std::vector<Value> attributes(object.length());
+  for (size_t i = 0; i < object.length(); ++i) attributes[i] = marker.attribute(object, i);
   return with_elements(object, std::move(attributes));
 }
 

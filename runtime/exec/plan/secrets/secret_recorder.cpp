@@ -121,20 +121,17 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
   return marked;
 }
 
+// Without the keys, since `nonsensitive(keys(...))` is how a sensitive map gives the names of instances.
 void SecretRecorder::add_declared(const Value& value) {
-  if (!needs_declared_ || !any(value.deep_marks())) return;
-  // Without the keys, since `nonsensitive(keys(...))` is how a sensitive map gives the names of instances.
-  for (const Str& text : secret_texts({&value, 1}, /*with_keys=*/false))
+  for (const Str& text : secret_texts({&value, needs_declared_ ? 1U : 0U}, /*with_keys=*/false))
     foreign_.add(Value::string(text), std::string(text.view()));
 }
 
 Value SecretRecorder::mark_foreign(const Value& value) {
   record(value, true);
   Value marked = value.with_marks(MarkSet::Sensitive);
-  for (const Str& text : secret_texts({&marked, 1})) {
-    flow_.foreign.emplace(text.view());
-    foreign_.add(Value::string(text), std::string(text.view()));
-  }
+  for (const Str& text : secret_texts({&marked, 1}))
+    foreign_.add(Value::string(text), *flow_.foreign.emplace(text.view()).first);
   return marked;
 }
 

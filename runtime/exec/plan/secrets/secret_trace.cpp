@@ -170,7 +170,7 @@ class SecretTrace final : private EffectSource {
     const auto is_declared = [&](const Str& text) { return llvm::is_contained(declared, text); };
     const bool has_only_declared = !declared.empty() && std::ranges::all_of(secret_texts({&argument, 1}), is_declared);
     return argument.transform([&](std::span<const PathStep> path, const Value& part) {
-      const Value secret = Value::unknown(part.type()).with_marks(MarkSet::Sensitive);
+      Value secret = Value::unknown(part.type()).with_marks(MarkSet::Sensitive);
       // Only the walk has had the value, so nothing is known of its sources.
       if (part.is_unknown() && planned->is_wholly_known()) return secret;
       if (!any(part.marks()) || (flow_.has_guesses && recorder_.is_composed(part))) return part;
