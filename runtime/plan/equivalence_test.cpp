@@ -7,7 +7,7 @@ namespace {
 
 Value rule_of(Value note, Value port) { return Value::object({{Str("note"), note}, {Str("port"), port}}); }
 
-Value set_of_rules(Value first, Value second) {
+Value set_of_rules(const Value& first, const Value& second) {
   return Value::set(Type::object({{Str("note"), Type::string()}, {Str("port"), Type::number()}}), {first, second});
 }
 

@@ -211,12 +211,11 @@ Value ValueRedactor::part(const Value& value, const Place& place) {
     return is_opened && hides_nothing ? value.with_marks(MarkSet::Sensitive) : shown;
   }
   if (has_secret_keys(value, place)) return withhold(value, place);
-  std::vector<Value> parts;
-  parts.reserve(value.length());
+  std::vector<Value> parts(value.length());
   for (size_t i = 0; i < value.length(); ++i) {
     Place inner = value.is_keyed() ? at_key(place, value.key(i)) : place;
     inner.suspicion = passes::suspicion_of_element(value, i, place.suspicion);
-    parts.push_back(part(value.element(i), inner));
+    parts[i] = part(value.element(i), inner);
   }
   if (std::ranges::equal(parts, value.elements(), {}, &Value::bits, &Value::bits)) return value;
   // A set would take the mark of one element as a whole.

@@ -120,8 +120,9 @@ bool Ephemerals::is_too_old(std::chrono::steady_clock::time_point since) const {
 
 // A credential may end with the one that it was obtained with, as a Vault lease does with its provider's token.
 bool Ephemerals::is_stale(const Opening& opening) {
+  const ProviderStart* issuer = opening.issuer.get();
   return pinning_user(instances_[opening.instance].use.node) == kNoNode &&
-         (opening.is_replaced || is_too_old(opening.issuer != nullptr ? opening.issuer->since : opening.since) ||
+         (opening.is_replaced || is_too_old(issuer != nullptr ? issuer->since : opening.since) ||
           std::ranges::any_of(opening.sources, [this](const auto& source) { return is_stale(*source); }));
 }
 

@@ -56,11 +56,11 @@ one: pravo.#SecretEnv & {name: "FLEETING"}
 two: pravo.#Env & {name: "DECLARED", sensitive: true}
 source: $vault.#Ephemeral.vault_kv_secret_v2 & {mount: "secret", name: "source"}
 a: $vault.#Resource.vault_kv_secret_v2 & {
-	mount: "secret"
-	name:  "a"
-	data_json_wo: json.Marshal({literal: "%s", host: _host, file: _word, fleeting: one.value, declared: two.value,
-		outside: source.data.word})
-	data_json_wo_version: %d
+  mount: "secret"
+  name:  "a"
+  data_json_wo: json.Marshal({literal: "%s", host: _host, file: _word, fleeting: one.value, declared: two.value,
+    outside: source.data.word})
+  data_json_wo_version: %d
 }
 """
 
@@ -170,7 +170,8 @@ class Digests(DigestCase):
         for host, version, secret, key, warns in (("one", 1, 1, KEY, False), ("one", 1, 2, KEY, True),
                                                   ("two", 1, 1, KEY, True), ("two", 2, 2, KEY, False)):
             self.write("main.cue", SPECIFICATION % (host, version))
-            self.assertEqual("[write-only-stale]" in self.says("plan", LOGIN_SECRET=f"Harbour-Lamp-{secret}", **key), warns)
+            said = self.says("plan", LOGIN_SECRET=f"Harbour-Lamp-{secret}", **key)
+            self.assertEqual("[write-only-stale]" in said, warns)
 
     def test_the_diff_names_what_is_sent(self):
         self.start(INPUTS + item("a", "var.fleeting", "label = var.host"))
@@ -216,7 +217,8 @@ class InVault(DigestCase):
             self.vault.call("POST", "secret/data/source", {"data": {"word": wanted["outside"]}})
             self.write({"word.txt": wanted["file"], "main.tf": INPUTS + block(
                 'ephemeral "vault_kv_secret_v2" "source"', 'mount = "secret"', 'name = "source"') + self.secret(
-                f'data_json_wo = jsonencode({{ literal = "{wanted["literal"]}", host = var.host, file = file("word.txt"),'
+                f'data_json_wo = jsonencode({{ literal = "{wanted["literal"]}", host = var.host,'
+                ' file = file("word.txt"),'
                 " fleeting = var.fleeting, declared = var.declared, new = ephemeral.random_password.new.result,"
                 " outside = ephemeral.vault_kv_secret_v2.source.data.word })",
                 f"data_json_wo_version = {values['revision']}")})

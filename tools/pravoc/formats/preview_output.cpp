@@ -172,7 +172,8 @@ driver::Review joined_review(const driver::Preview& preview) {
     for (const runtime::PreflightResult& result : review.preflight.checks)
       all.preflight.checks.emplace_back(result).address.insert(0, prefix);
   }
-  std::ranges::stable_partition(all.warnings, [](const auto& one) { return one.sentence == runtime::kDestroysData; });
+  std::stable_partition(all.warnings.begin(), all.warnings.end(),
+                        [](const auto& one) { return one.sentence == runtime::kDestroysData; });
   std::ranges::stable_sort(all.changes, {}, &driver::ReviewChange::kind);
   return all;
 }

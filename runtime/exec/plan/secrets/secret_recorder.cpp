@@ -250,9 +250,8 @@ std::optional<std::string> SecretRecorder::outline_of(const Inst& inst, ValueRef
       return noted(std::string(kDecodedLine) + script);
   const ResultContent content = function ? function_info(*function).content : ResultContent::Other;
   if (!is_template(inst) && content != ResultContent::Kept && content != ResultContent::Edited) return std::nullopt;
-  std::vector<Value> arguments;
-  arguments.reserve(operands.size());
-  for (const Value* operand : operands) arguments.push_back(with_unknowns_withheld(masked(*operand)));
+  std::vector<Value> arguments(operands.size());
+  for (size_t i = 0; i < operands.size(); ++i) arguments[i] = with_unknowns_withheld(masked(*operands[i]));
   const Result<Value> result =
       function ? call_function(*function, arguments, host_) : evaluate_plain_op(program_, inst, arguments);
   if (!result.ok() || result->kind() != ValueKind::String || any(result->marks())) return std::nullopt;

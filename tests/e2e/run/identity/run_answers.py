@@ -104,7 +104,8 @@ def run(base):
     for fault, actual, wanted in zip(FAULTS, outcomes(ours), their_outcomes, strict=True):
         expect_equal(fault, actual, [wanted[0], [["a", 0, {"key": "a"}]]] if fault in KEPT else wanted)
     # Terraform sends no identity with this destroy.
-    expect_equal("what is sent", sent(ours, "-preflight=off"), [row.replace("delete -", "delete a") for row in their_requests])
+    expect_equal("what is sent", sent(ours, "-preflight=off"),
+                 [row.replace("delete -", "delete a") for row in their_requests])
     ours.run("destroy", "-auto-approve", **GOOD)
     check_recovery(ours)
     check_other_releases(ours)

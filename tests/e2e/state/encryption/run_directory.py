@@ -77,7 +77,8 @@ class Directory(Encrypted):
         self.write({"up/main.cue": OUTPUT, "down/main.cue": READER})
         self.apply(cwd="up", TF_ENCRYPTION=SETTINGS)
         self.says("-chdir=down plan", "is encrypted", "remote_state_data_sources", code=1)
-        self.apply(cwd="down", TF_ENCRYPTION=KEYS + "remote_state_data_sources {\n default { method = method.aes_gcm.m }\n}\n")
+        reading = "remote_state_data_sources {\n default { method = method.aes_gcm.m }\n}\n"
+        self.apply(cwd="down", TF_ENCRYPTION=KEYS + reading)
         self.assertEqual(self.out("output", "-raw", "n", cwd="down"), "eleven")
 
 

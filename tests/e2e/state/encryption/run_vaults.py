@@ -36,7 +36,8 @@ class Transit(Encrypted):
         self.take_turns()
 
     def test_options(self):
-        self.configure(settings("openbao", 'key_name = "state"', 'transit_engine_path = "/team/keys"', "key_length = 16",
+        self.configure(settings("openbao", 'key_name = "state"', 'transit_engine_path = "/team/keys"',
+                                "key_length = 16",
                                 f'address = "http://{self.vault.address}"'))
         self.take_turns(BAO_TOKEN=self.vault.token, VAULT_TOKEN="other", VAULT_ADDR="")
 
@@ -67,7 +68,8 @@ class KeyVault(Encrypted):
                                "tenant_discovery_endpoint": f"{base}/v2.0/.well-known/openid-configuration"})
         if request.form["client_secret"] != "PASSPHRASE":
             return json_reply({"error": "invalid_client"}, 401)
-        return json_reply({"access_token": request.form["scope"].split()[0], "token_type": "Bearer", "expires_in": 3600})
+        return json_reply({"access_token": request.form["scope"].split()[0], "token_type": "Bearer",
+                           "expires_in": 3600})
 
     def serve(self, request):
         if request.host.startswith("login."):
