@@ -117,7 +117,7 @@ FileKind file_kind(std::string_view path) {
   if (load::is_configuration_name(name)) return FileKind::Configuration;
   if (load::is_test_name(name)) return FileKind::Test;
   if (ends(".tfmock.hcl", ".tfmock.json")) return FileKind::Mock;
-  if (ends(".tfquery.hcl", "terragrunt.hcl")) return FileKind::Foreign;
+  if (ends(".tfquery.hcl", load::kUnitFile)) return FileKind::Foreign;
   return FileKind::Other;
 }
 

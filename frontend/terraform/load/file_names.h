@@ -6,6 +6,9 @@
 
 namespace pravo::load {
 
+// It makes its directory a unit of Terragrunt.
+inline constexpr std::string_view kUnitFile = "terragrunt.hcl";
+
 inline std::string_view without_json_suffix(std::string_view name) {
   return name.ends_with(".json") ? name.substr(0, name.rfind('.')) : name;
 }

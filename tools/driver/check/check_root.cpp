@@ -12,6 +12,7 @@
 #include "tools/driver/check/test_names.h"
 #include "tools/driver/check/uncertain_errors.h"
 #include "tools/driver/check/uninstalled_modules.h"
+#include "tools/driver/check/unit_findings.h"
 #include "tools/driver/check/value_check.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/assumed_schemas.h"
@@ -92,7 +93,11 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
     add_environment_inputs(in_root(options.environment, options.directory, options.only_environment), read_later,
                            compile_options.tags);
   }
-  const auto load = [&] { return load_sources(compile_options); };
+  const auto load = [&] {
+    std::unique_ptr<Compilation> out = load_sources(compile_options);
+    out->given_units = options.units;
+    return out;
+  };
   root->compilation = load();
   root->schemas.add(
       root_schemas(options.directory, options.environment, options.schemas, root->compilation->dialect.dialect));
@@ -140,7 +145,8 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   compilation.circumstances.is_also_called = options.is_also_called;
   apply_verdicts(compilation);
   if (!compilation.early_errors.empty() && compilation.diags.has_errors()) root.unchecked.emplace(kPartsWithErrors);
-  root.suppressed = apply_suppressions(compilation, options.directory);
+  if (!options.units.empty()) keep_findings_of_units(compilation);
+  root.suppressed = apply_suppressions(compilation, options.units.empty() ? options.directory : options.units.front());
   attach_fixes(compilation, options.fixes, {options.rotate, root.library});
 }
 

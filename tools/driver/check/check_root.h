@@ -33,8 +33,9 @@ struct RootOptions : frontend::LoadOptions {
   bool keep_syntax = false;     // for queries on the result
   bool whole_root = true;       // false: the editor needs no findings of evaluation, as for a slice
   FixDetail fixes = FixDetail::Edits;
-  std::set<std::string> rotate;  // see MigrationOptions
-  std::string only_environment;  // empty: the values of all environments are evaluated
+  std::set<std::string> rotate;    // see MigrationOptions
+  std::vector<std::string> units;  // if there are any, only their inputs are checked, and not the module itself
+  std::string only_environment;    // empty: the values of all environments are evaluated
 };
 
 inline constexpr std::string_view kPartsWithErrors = "the parts that have errors";
@@ -49,6 +50,7 @@ struct CheckedRoot {
   TagVariants variants;                      // of a specification
   std::set<std::string> unchecked;           // what its programs lack, so that nothing is proved
   std::vector<RootEnvironment> guesses;      // the guessed environments that it was evaluated with
+  std::vector<std::string> units;            // of Terragrunt, whose inputs it was evaluated with
   bool is_stopped_by_errors = false;         // they have kept it from being evaluated
   std::vector<std::string> variable_files;   // that it was evaluated with, as names of sources
 

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cstdint>
 #include <iterator>
+#include <mutex>
 #include <string_view>
 #include <thread>
 #include <unordered_map>
@@ -20,7 +21,9 @@
 #include "tools/driver/check/state_summary.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/check/unique_findings.h"
+#include "tools/driver/check/unit_findings.h"
 #include "tools/driver/repository/environment_files.h"
+#include "tools/driver/repository/module_units.h"
 #include "tools/driver/repository/real_paths.h"
 #include "tools/driver/repository/roles.h"
 #include "tools/driver/repository/used_directories.h"
@@ -50,6 +53,7 @@ struct RootCandidate {
   std::vector<std::string> own_files;  // of its root module and its variables
   std::map<std::string, std::string> unknown_providers;
   std::vector<std::string> variable_files;  // the real paths of those that it was evaluated with
+  std::vector<std::string> units;           // likewise
   StateSummary links;
 };
 
@@ -171,6 +175,7 @@ class CheckRun {
       summarise(*variant, candidate);
     }
     candidate.unknown_providers = providers_without_schema(*root);
+    candidate.units = root->units;
     candidate.summary.library = root->library;
     candidate.summary.is_evaluated = !root->is_stopped_by_errors;
     for (const std::string& name : root->variable_files)
@@ -286,13 +291,53 @@ class CheckRun {
   }
 
   void check_terragrunt_files(std::vector<Finding>& out) {
-    for (const std::string& file : find_terragrunt_files(request_.roots.hcl_files)) {
-      const std::unique_ptr<CheckedRoot> checked = check_terragrunt_file(file, request_.root.environment);
-      if (checked == nullptr) continue;
-      std::vector<Finding> found = findings_of(*checked);
-      if (request_.filter) request_.filter(*checked, found);
-      std::ranges::move(found, std::back_inserter(out));
+    for (const std::string& file : find_terragrunt_files(request_.roots.hcl_files))
+      if (const auto checked = check_terragrunt_file(file, request_.root.environment)) add_findings(*checked, out);
+  }
+
+  // A unit's module may be remote, lie outside of the arguments, or be a part of another root.
+  void check_units(const std::vector<RootCandidate*>& roots, std::vector<Finding>& out, CheckResult& result) {
+    const std::vector<std::string> units = repository::runnable_units(request_.roots);
+    std::set<std::pair<std::string, std::string>> done;  // modules and units
+    for (const RootCandidate* root : roots)
+      for (const std::string& unit : root->units) done.emplace(disk_.resolve(root->summary.directory).real, unit);
+    std::map<std::string, std::vector<std::string>> by_module;
+    for (const std::string& unit : units) {
+      if (const std::string module = repository::module_of_unit(unit);
+          !module.empty() && !done.contains({module, unit}))
+        by_module[module].push_back(unit);
+      if (const auto checked = check_dependencies(unit, request_.root.environment)) add_findings(*checked, out);
     }
+    const std::vector<std::pair<std::string, std::vector<std::string>>> modules(by_module.begin(), by_module.end());
+    std::mutex mutex;
+    std::vector<std::vector<Finding>> found(modules.size());
+    for_each_concurrently(modules.size(), [&](size_t i) {
+      RootOptions options = request_.root;
+      std::tie(options.directory, options.units) = modules[i];
+      options.threads = 1;
+      options.tests = options.prove = options.ask_providers = false;
+      options.fixes = FixDetail::None;
+      options.tags.clear();
+      options.variables.clear();
+      const load::ScopedDiskCache disk(&disk_);
+      const std::unique_ptr<CheckedRoot> root = check_root(options);
+      add_findings(*root, found[i]);
+      const std::lock_guard lock(mutex);
+      for (const std::string& unit : root->units) done.emplace(options.directory, unit);
+    });
+    for (std::vector<Finding>& some : found) std::ranges::move(some, std::back_inserter(out));
+    result.units = units.size();
+    for (const std::string& unit : units) {
+      const std::string module = repository::module_of_unit(unit);
+      if (!done.contains({module, unit})) result.unchecked_units.push_back(paths_.of(unit));
+      if (module.empty() && repository::fetched_source(unit)) ++result.unfetched_units;
+    }
+  }
+
+  void add_findings(const CheckedRoot& root, std::vector<Finding>& out) {
+    std::vector<Finding> found = findings_of(root);
+    if (request_.filter) request_.filter(root, found);
+    std::ranges::move(found, std::back_inserter(out));
   }
 
   std::vector<std::string> unused_variable_files(const std::vector<RootCandidate*>& roots) {
@@ -327,6 +372,7 @@ class CheckRun {
     CheckResult result;
     std::vector<Finding> of_units = links_states() ? link(roots, result) : std::vector<Finding>();
     if (links_states()) check_terragrunt_files(of_units);
+    if (links_states() && request_.root.only_environment.empty()) check_units(roots, of_units, result);
     // With one environment, the files of the others are left out on purpose.
     if (request_.root.only_environment.empty()) result.unused_variable_files = unused_variable_files(roots);
     UniqueFindings findings;

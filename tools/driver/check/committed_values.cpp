@@ -9,7 +9,9 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/repeated_keys.h"
 #include "frontend/terraform/query/hard_coded_secrets.h"
+#include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/compile/compile.h"
@@ -37,6 +39,7 @@ void report_in_file(SourceManager& sources, FileId file, Diagnostics& diags) {
   Diagnostics syntax_errors;
   const hcl::SyntaxTree tree = hcl::parse_file(sources, file, syntax_errors, hcl::JsonStrings::Literal);
   query::report_hard_coded_secrets(sources, tree, diags);
+  if (sources.name(file).ends_with(".hcl")) load::report_repeated_keys(sources, tree, diags);
 }
 
 void report_unless_ignored(Compilation& compilation, const std::string& directory, const std::string& name) {
@@ -72,7 +75,7 @@ std::vector<std::string> find_terragrunt_files(const std::vector<std::string>& h
   bool has_unit = false;
   for (const std::string& file : hcl_files) {
     const std::string name = std::filesystem::path(file).filename();
-    has_unit |= name == "terragrunt.hcl";
+    has_unit |= name == load::kUnitFile;
     // Other kinds have two extensions, as tests and lock files do.
     if (std::ranges::count(name, '.') == 1 && load::file_kind(file) == load::FileKind::Regular) out.push_back(file);
   }
@@ -92,7 +95,8 @@ std::unique_ptr<CheckedRoot> check_terragrunt_file(const std::string& file, cons
   if (compilation.diags.empty()) return nullptr;
   root->suppressed = apply_suppressions(compilation, root->directory);
   // The checks of the roots report invalid settings.
-  compilation.diags.revise([](const Diagnostic& d) { return d.kind == diag::HardCodedSecret.kind; });
+  compilation.diags.revise(
+      [](const Diagnostic& d) { return d.kind == diag::HardCodedSecret.kind || d.kind == diag::RepeatedKey.kind; });
   return root;
 }
 

@@ -6,16 +6,14 @@
 #include <fmt/ranges.h>
 
 #include "frontend/terraform/load/files.h"
-#include "ir/base/slips.h"
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/load.h"
-#include "ir/diagnostics/mistakes.h"
 #include "ir/value/convert.h"
 #include "tools/driver/check/unfinished_code.h"
+#include "tools/driver/check/unit_findings.h"
 #include "tools/driver/compile/verdict.h"
 #include "tools/driver/repository/discovery.h"
-#include "tools/driver/repository/unit_inputs.h"
 
 namespace pravo::driver {
 
@@ -32,36 +30,31 @@ Result<Value> converted_unit_input(const Value& value, const load::Variable& var
   return Value::unknown(type.without_optional());
 }
 
-// Terragrunt passes every input, and Terraform ignores those that are no variable.
-void report_misspelt_inputs(const Compilation& c, const RootEnvironment& environment,
-                            const repository::UnitInputs& unit, const frontend::Inputs& inputs, Diagnostics& diags) {
-  const std::vector<load::Variable>& variables = c.terraform().root().variables;
-  const auto name_of = [&](const load::Variable& variable) { return c.names.text(variable.name.id); };
-  for (const auto& [written, value] : unit.values) {
-    if (std::ranges::count(variables, written, name_of) > 0) continue;
-    for (const load::Variable& variable : variables)
-      if (const std::string_view name = name_of(variable);
-          is_misspelling(written, name) && !inputs.contains(variable.name.id) && !unit.values.contains(name))
-        diags.emit(variable.header, diag::MisspeltInput, name,
-                   fmt::format("the input `{}` of `{}`", written, environment.name), name);
-  }
-}
-
 // Adds the inputs of a Terragrunt unit, and an unknown value for each variable that something else may set.
-void add_further_inputs(const Compilation& c, const RootEnvironment& environment, frontend::Inputs& inputs,
+void add_further_inputs(Compilation& c, const RootEnvironment& environment, frontend::Inputs& inputs,
                         Diagnostics& diags) {
-  repository::UnitInputs further;
-  if (!environment.unit.empty()) further = repository::read_unit_inputs(environment.unit);
-  report_misspelt_inputs(c, environment, further, inputs, diags);
-  for (const std::string& name : environment.open_variables) further.values.emplace(name, Value::unknown());
+  std::map<std::string, Value, std::less<>> further;
+  bool has_others = false;
+  if (!environment.unit.empty()) {
+    const auto unit = repository::terragrunt_unit(environment.unit);
+    report_undeclared_inputs(c, environment, *unit, inputs, diags);
+    for (const auto& [name, input] : unit->inputs)
+      further[name] = input.value.is_null() ? Value::unknown() : input.value;
+    has_others = unit->has_other_inputs;
+  }
+  for (const std::string& name : environment.open_variables) further.emplace(name, Value::unknown());
   for (const load::Variable& variable : c.terraform().root().variables) {
-    const auto given = further.values.find(c.names.text(variable.name.id));
-    if (inputs.contains(variable.name.id) || (given == further.values.end() && !further.has_others)) continue;
+    const auto given = further.find(c.names.text(variable.name.id));
+    if (inputs.contains(variable.name.id) || (given == further.end() && !has_others)) continue;
     const Result<Value> value =
-        converted_unit_input(given == further.values.end() ? Value::unknown() : given->second, variable);
-    if (!value.ok())
-      diags.emit(variable.header, diag::PlanWouldFail, "the value does not have the type of this variable",
+        converted_unit_input(given == further.end() ? Value::unknown() : given->second, variable);
+    if (Diagnostics found; !value.ok()) {
+      found.emit(variable.header, diag::PlanWouldFail, "the value does not have the type of this variable",
                  "with " + describe_environment(environment));
+      Diagnostic d = found.all().front();
+      d.environments = {environment.name};
+      diags.add(std::move(d));
+    }
     inputs[variable.name.id].origin = frontend::VariableOrigin::VarFile;
     inputs[variable.name.id].value = (value.ok() ? *value : Value::unknown(variable.type.type.without_optional()))
                                          .with_marks(variable.sensitive ? MarkSet::Sensitive : MarkSet::None);

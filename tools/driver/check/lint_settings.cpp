@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
@@ -75,7 +76,7 @@ const LintSettings::Level& LintSettings::level_of(const std::string& directory) 
   const std::string path = load::join_path(directory, settings::kSettingsFileName);
   if (load::file_kind(path) != load::FileKind::Missing) level.settings = read_file(path);
   level.tflint = read_tflint_settings(directory);
-  for (const std::string_view name : {".tflint.hcl", "terragrunt.hcl"})
+  for (const std::string_view name : {std::string_view(".tflint.hcl"), load::kUnitFile})
     warn_if_misread(join_path(directory, name), root_, sources_, diags_);
   if (!level.settings.for_root.empty() && directory != root_ && !has_sources(directory))
     for (const auto& [name, range] : level.settings.for_root) {

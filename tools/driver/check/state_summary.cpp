@@ -8,9 +8,9 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/program/walk.h"
 #include "tools/driver/repository/discovery.h"
+#include "tools/driver/repository/module_units.h"
 #include "tools/driver/repository/output_references.h"
 #include "tools/driver/repository/real_paths.h"
-#include "tools/driver/repository/terragrunt_dependencies.h"
 #include "tools/driver/repository/terragrunt_unit.h"
 
 namespace pravo::driver {
@@ -113,20 +113,25 @@ StateSummary summarise_unit(const std::string& directory) {
   const auto kept = repository::terragrunt_unit(out.real);
   const repository::TerragruntUnit& unit = *kept;
   if (unit.unreadable || unit.opaque) return out;
-  SourceManager sources;
-  const repository::UnitOutputs outputs = repository::read_unit_outputs(out.real, unit, sources);
   if (unit.state) out.written = {*unit.state};
   // Terragrunt copies the files of the unit over those of its source.
-  if (unit.modules.size() == 1) out.configurations.push_back(*unit.modules.begin());
-  if (has_sources(out.real) && !unit.modules.contains(out.real)) out.configurations.push_back(out.real);
-  out.has_other_outputs = outputs.generates_outputs || (unit.has_source && unit.modules.size() != 1);
-  for (const repository::UnitDependency& dependency : outputs.dependencies)
-    out.reads.push_back({StateUse::Kind::Dependency,
-                         {},
-                         dependency.directory,
-                         "dependency." + dependency.name,
-                         file_place(sources, "/", dependency.range),
-                         output_uses(sources, "/", dependency.references)});
+  const std::string module = repository::module_of_unit(out.real);
+  if (!module.empty()) out.configurations.push_back(module);
+  if (has_sources(out.real) && module != out.real) out.configurations.push_back(out.real);
+  out.has_other_outputs = unit.generates_outputs || module.empty();
+  const auto place_of = [](const repository::UnitPlace& place) {
+    return FilePlace{load::real_path(place.file).value_or(""), place.begin, place.end};
+  };
+  for (const auto& [label, block] : unit.blocks) {
+    out.reads.push_back(
+        {StateUse::Kind::Dependency, {}, block.directory, "dependency." + label, place_of(block.place), {}});
+    for (const repository::OutputRead& read : unit.reads)
+      if (read.label == label && !read.path.empty())
+        out.reads.back().outputs.push_back({read.path[0],
+                                            place_of(read.place),
+                                            read.is_optional || repository::may_have_key(block.mocks, read.path[0]),
+                                            {}});
+  }
   return out;
 }
 

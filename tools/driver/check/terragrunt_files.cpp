@@ -40,8 +40,10 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
   added_.directory = compilation->terraform().root().canonical;
   const std::string& directory = added_.directory;
   const std::string top = work_tree_top(directory);
-  const bool is_unit = load::file_kind(load::join_path(directory, "terragrunt.hcl")) == load::FileKind::Regular;
-  if (!is_unit && top.empty()) return;
+  const std::vector<std::string> given = compilation->given_units;
+  const bool is_unit =
+      load::file_kind(load::join_path(directory, load::kUnitFile)) == load::FileKind::Regular && given.empty();
+  if (!is_unit && top.empty() && given.empty()) return;
   if (is_unit) add_unit(directory);
   // Such a module gets no new error from an approximate text, and costs no search of the repository.
   if (!for_fixes && is_self_contained(*compilation)) {
@@ -49,7 +51,7 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
     return;
   }
   if (!is_unit)
-    for (const std::string& unit : repository::units_of_module(directory, top)) add_unit(unit);
+    for (const std::string& unit : given.empty() ? repository::units_of_module(directory, top) : given) add_unit(unit);
   if (!added_.files.empty()) {
     const load::ScopedAddedFiles scope(&added_);
     compilation = load();

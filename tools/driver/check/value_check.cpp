@@ -197,6 +197,9 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
                           .findings);
     }
     findings.report();
+    for (const ValueSet& set : sets)
+      if (set.environment && !set.environment->unit.empty() && !set.has_errors)
+        root.units.push_back(set.environment->unit);
     // Only the files that give values to variables are read as secret.
     for (uint32_t i = 0; i < compilation.sources.size(); ++i)
       if (compilation.sources.secret(FileId(i))) root.variable_files.emplace_back(compilation.sources.name(FileId(i)));

@@ -217,19 +217,11 @@ void mark_placeholders(const Compilation& c, std::vector<ValueSet>& guesses) {
 }
 
 void add_unit_sets(Compilation& c, const RootOptions& options, std::vector<ValueSet>& sets) {
-  std::vector<std::string> partial;
   const auto is_known = [](const auto& input) { return input.second.value.is_known(); };
   for (const RootEnvironment& unit : repository::discover_units(c)) {
-    const bool is_surplus = std::ranges::count_if(sets, &ValueSet::is_known) >= std::ptrdiff_t{kMaxGuesses};
-    ValueSet& set = sets.emplace_back(is_surplus ? unread_set(unit) : read_set(c, options, unit));
-    if (!set.is_known || !std::ranges::all_of(set.inputs, is_known)) partial.push_back(unit.name);
+    ValueSet& set = sets.emplace_back(read_set(c, options, unit));
     set.is_known = std::ranges::any_of(set.inputs, is_known);
   }
-  if (!partial.empty())
-    note_not_evaluated(c, "all inputs of " + choices({}, partial))
-        .help(fmt::format("only the constants in the own `inputs` of at most {} units are known, and a list or a map "
-                          "only if its variable has a `type`",
-                          kMaxGuesses));
 }
 
 // Nobody runs a root without its environments if they supply a required value, or all replace an empty default.

@@ -8,6 +8,7 @@
 #include <llvm/ADT/STLExtras.h>
 #include <re2/re2.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compare/change_differences.h"
 #include "tools/driver/compare/deviations.h"
@@ -61,8 +62,9 @@ class RootComparer {
   bool check_directory() {
     if (std::error_code ignored; !std::filesystem::is_directory(out_.directory, ignored))
       return give_up("there is no such directory");
-    if (std::error_code ignored; std::filesystem::exists(out_.directory + "/terragrunt.hcl", ignored) &&
-                                 (out_.directory != "." || !is_started_by_terragrunt()))
+    if (std::error_code ignored;
+        std::filesystem::exists(std::filesystem::path(out_.directory) / load::kUnitFile, ignored) &&
+        (out_.directory != "." || !is_started_by_terragrunt()))
       return give_up(
           "only Terragrunt has this unit's inputs and backend; run `terragrunt run -- compare` there, "
           "with TG_TF_PATH set to a link to pravoc named `terraform`, and `compare` in the commands of its "

@@ -80,6 +80,7 @@ struct Compilation {
   std::vector<frontend::VarArgument> variable_arguments;  // as in CompileOptions
   std::vector<std::string> tags;                          // the same
   std::vector<std::string> unit_directories;       // of the Terragrunt units that run it, which hold its lock files
+  std::vector<std::string> given_units;            // if there are any, it is checked only for these units
   std::shared_ptr<const DescribedRoot> described;  // see described_root()
 
   // Also of a compilation that only carries diagnostics and has no configuration.

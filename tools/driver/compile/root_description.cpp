@@ -11,6 +11,7 @@
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/settings/repository_settings.h"
 #include "frontend/terraform/load/backend_block.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/path.h"
@@ -121,7 +122,7 @@ struct RootDescriber {
     const std::string path = relative_path(top, directory);
     // Terragrunt passes the settings of its units itself, also in its copies of them.
     if (blocks.empty() || path.find(".terragrunt-cache/") != std::string::npos ||
-        load::file_kind(directory + "/terragrunt.hcl") != load::FileKind::Missing)
+        load::file_kind(load::join_path(directory, load::kUnitFile)) != load::FileKind::Missing)
       return false;
     for (const settings::RootsBlock& block : blocks)
       is_named |= top != directory && (block.pattern + '/').starts_with(path + '/');

@@ -66,7 +66,7 @@ class DirectorySearch {
       if (load::without_json_suffix(name).ends_with(".tfvars") && counts())
         out_.variable_files.push_back(join_path(directory.written, name));
       if (load::is_test_name(name) && counts()) out_.with_tests.insert(clean_path(directory.written));
-      if (name == "terragrunt.hcl" && counts()) out_.units.push_back(clean_path(directory.written));
+      if (name == load::kUnitFile && counts()) out_.units.push_back(clean_path(directory.written));
       if (entry.kind == load::FileKind::Regular) continue;
       has_links |= load::is_configuration_name(name);
       add_child(directory, entry);
@@ -103,7 +103,7 @@ class DirectorySearch {
 bool is_input_of_root(std::string_view name) {
   return load::is_configuration_name(name) || load::is_test_name(name) ||
          load::without_json_suffix(name).ends_with(".tfvars") || name.starts_with("terraform.tfstate") ||
-         name == "tests" || name == ".terraform" || name == "terragrunt.hcl";
+         name == "tests" || name == ".terraform" || name == load::kUnitFile;
 }
 
 }  // namespace
@@ -153,13 +153,13 @@ RootCandidates find_source_directories(const std::vector<std::string>& arguments
       out.named.insert(argument);
       continue;
     }
-    const size_t before = out.directories.size();
+    const size_t before = out.directories.size() + out.units.size();
     // With `build/*` in `.gitignore`, `build/...` can only mean the ignored directories.
     if (DirectorySearch search(*top, out); !search.run()) {
       search.include_ignored();
       search.run();
     }
-    if (out.directories.size() == before) {
+    if (out.directories.size() + out.units.size() == before) {
       out.error = fmt::format("no configuration files found in or below `{}`", printable(*top));
       return out;
     }

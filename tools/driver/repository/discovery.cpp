@@ -7,6 +7,7 @@
 #include <llvm/ADT/StringRef.h>
 #include <re2/re2.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/path.h"
@@ -191,10 +192,11 @@ Discovery discover_environments(driver::Compilation& compilation) {
 
 std::vector<driver::RootEnvironment> discover_units(const driver::Compilation& compilation) {
   const load::Module& root = compilation.terraform().root();
-  if (root.variables.empty()) return {};
-  const std::string top = driver::work_tree_top(root.canonical);
-  std::vector<std::string> units;
-  if (load::file_kind(root.canonical + "/terragrunt.hcl") == load::FileKind::Regular)
+  std::string top = driver::work_tree_top(root.canonical);
+  std::vector<std::string> units = compilation.given_units;
+  if (!units.empty())
+    top = driver::work_tree_top(units.front());
+  else if (load::file_kind(load::join_path(root.canonical, load::kUnitFile)) == load::FileKind::Regular)
     units = {root.canonical};
   else if (!top.empty() && (!root.backend || root.backend->config.attributes.empty()))
     units = units_of_module(root.canonical, top);

@@ -41,7 +41,7 @@ bool needs_shared_file(const RootBackend& backend) {
 bool is_variable_file(std::string_view path) { return load::without_json_suffix(path).ends_with(".tfvars"); }
 
 bool is_source_entry(const load::DirectoryEntry& entry) {
-  return load::is_configuration_name(entry.name) || entry.name == "terragrunt.hcl";
+  return load::is_configuration_name(entry.name) || entry.name == load::kUnitFile;
 }
 
 class EnvironmentFileSearch {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/compile/work_tree.h"
@@ -23,7 +24,7 @@ bool has_root_files(const std::string& directory) {
   for (const load::DirectoryEntry& entry : load::directory_entries(directory, error)) {
     const std::string& name = entry.name;
     if (name.ends_with(".tfvars") || name.ends_with(".tfvars.json") || name.find(".tfstate") != std::string::npos ||
-        name.ends_with(".tfbackend") || name == "terragrunt.hcl")
+        name.ends_with(".tfbackend") || name == load::kUnitFile)
       return true;
   }
   return false;

@@ -7,10 +7,15 @@
 #include <mutex>
 #include <set>
 
+#include <llvm/ADT/StringRef.h>
+
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
+#include "runtime/support/digest.h"
+#include "tools/driver/compile/language.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/repository/directories.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/terragrunt_unit.h"
@@ -81,6 +86,59 @@ std::vector<std::string> units_of_module(const std::string& module, const std::s
 bool is_read_by_unit(const std::string& file, const std::string& top) {
   const std::shared_ptr<const UnitIndex> index = recent_index(top);
   return std::ranges::any_of(index->read_files, [&](const std::string& pattern) { return overlap(pattern, file); });
+}
+
+std::vector<std::string> runnable_units(const RootCandidates& found) {
+  std::set<std::string> out;
+  std::set<std::string> shared;
+  for (const std::string& directory : found.units) {
+    const std::string real = load::real_path(directory).value_or("");
+    if (real.empty() || driver::description_of(real)->is_excluded) continue;
+    const std::shared_ptr<const TerragruntUnit> unit = terragrunt_unit(real);
+    if (!unit->is_template) out.insert(real);
+    for (const std::string& file : unit->includes)
+      if (last_name(file) == load::kUnitFile) shared.insert(parent_of(file));
+  }
+  for (const std::string& file : found.hcl_files)
+    if (const std::string name(last_name(file)); is_terragrunt_name(name) && name != load::kUnitFile)
+      shared.merge(std::set(terragrunt_unit(parent_of(load::real_path(file).value_or("/")))->templates));
+  std::erase_if(out, [&](const std::string& unit) { return shared.contains(unit); });
+  return {out.begin(), out.end()};
+}
+
+std::optional<FetchedSource> fetched_source(const std::string& unit) {
+  constexpr size_t kKeyDigits = 12;
+  const std::shared_ptr<const TerragruntUnit> read = terragrunt_unit(unit);
+  llvm::StringRef text = read->source;
+  if (text.empty() || text.front() == '.' || text.front() == '/' || read->source.starts_with("file://") ||
+      load::file_kind(absolute_pattern(unit, read->source)) == load::FileKind::Directory)
+    return std::nullopt;
+  FetchedSource out;
+  if (text.consume_front("tfr://")) {
+    const auto [address, version] = text.split("?version=");
+    out.package = parse_versioned_source(address.ltrim('/'));
+    out.version = version;
+  } else {
+    out.package = parse_module_source(text);
+  }
+  if (out.package.kind == ModuleSource::Kind::Invalid || out.package.is_local()) return std::nullopt;
+  const std::string inner = std::exchange(out.package.directory, {});
+  const std::string top = driver::work_tree_top(unit);
+  out.folder = (top.empty() ? unit : top) + "/.terraform/units";
+  out.key = runtime::sha256_hex(out.package.to_string() + out.version).substr(0, kKeyDigits);
+  out.module = absolute_pattern(out.folder + '/' + out.key, "./" + inner);
+  return is_within(out.module, out.folder) ? std::optional(std::move(out)) : std::nullopt;
+}
+
+std::string module_of_unit(const std::string& unit) {
+  const std::shared_ptr<const TerragruntUnit> read = terragrunt_unit(unit);
+  const std::optional<FetchedSource> fetched = fetched_source(unit);
+  const std::string module = fetched                     ? fetched->module
+                             : !read->has_source         ? unit
+                             : read->modules.size() == 1 ? *read->modules.begin()
+                                                         : "";
+  return !module.empty() && !read->unreadable && driver::has_sources(module) ? load::real_path(module).value_or("")
+                                                                             : "";
 }
 
 }  // namespace pravo::repository

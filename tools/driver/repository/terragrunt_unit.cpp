@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
@@ -14,12 +15,13 @@
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/shape_functions.h"
 #include "tools/driver/repository/syntax_shapes.h"
+#include "tools/driver/repository/unit_inputs.h"
 
 namespace pravo::repository {
 
 namespace {
 
-constexpr std::string_view kUnitNames[] = {"terragrunt.hcl", "terragrunt.hcl.json", "terragrunt.stack.hcl"};
+constexpr std::string_view kUnitNames[] = {load::kUnitFile, "terragrunt.hcl.json", "terragrunt.stack.hcl"};
 
 bool is_regular_file(const std::string& path) { return load::file_kind(path) == load::FileKind::Regular; }
 
@@ -33,20 +35,42 @@ class UnitReader {
 
   TerragruntUnit read() {
     const std::string file = load::join_path(directory_, kUnitNames[0]);
-    if (is_regular_file(file))
+    if (is_regular_file(file)) {
       read_file({file, directory_, true});
-    else
-      unit_.opaque = unit_.has_source = unit_.generates_backend = true;
+    } else {
+      unit_.opaque = unit_.has_source = unit_.generates_backend = is_incomplete_ = true;
+      read_stack(load::join_path(directory_, kUnitNames[2]));
+    }
+    is_incomplete_ |= unit_.unreadable;
+    if (is_incomplete_) unit_.reads.emplace_back();
+    unit_.has_other_inputs |= is_incomplete_ || has_variable_files_;
+    for (auto& [name, input] : unit_.inputs)
+      if (has_variable_files_ || (is_incomplete_ && !input.is_own)) input.value = Value::unknown();
+    for (const auto& [label, block] : unit_.blocks)
+      if (!block.directory.empty() && !block.may_be_disabled) unit_.required.emplace_back(block.directory, block.place);
     return std::move(unit_);
   }
 
  private:
   struct Context {
     std::string file;
-    std::string directory;  // what `get_terragrunt_dir()` says: the unit's in an included file, else the file's
-    bool is_merged;         // its blocks are the unit's
+    std::string directory;          // what `get_terragrunt_dir()` says: the unit's in an included file, else the file's
+    bool is_merged;                 // its blocks may be the unit's
+    bool is_inherited = is_merged;  // they certainly are
     std::set<std::string> include_directories = {};
   };
+
+  void read_stack(const std::string& file) {
+    unit_.is_stack = is_regular_file(file);
+    SourceManager sources;
+    Diagnostics diags;
+    const hcl::SyntaxTree tree = hcl::parse_native(sources, sources.add(file, load::read_file(file).text, true), diags);
+    if (!unit_.is_stack || diags.has_errors() || !tree.root) return;
+    Context context{file, directory_, false};
+    const Shape whole = evaluate(sources, tree, context);
+    for (const std::string& source : (whole.at("unit") | whole.at("stack")).rest().at("source").texts())
+      if (const std::string path = absolute_pattern(directory_, source); is_exact(path)) unit_.templates.insert(path);
+  }
 
   // The file as `read_terragrunt_config` returns it.
   Shape read_file(Context context) {
@@ -79,6 +103,8 @@ class UnitReader {
     std::map<std::string_view, hcl::NodeId> locals;
     std::map<std::string_view, Shape> local_values;
     Shape::Fields includes;
+    std::vector<std::pair<Str, Value>> exposed;
+    bool merges_deeply = false;
     unsigned depth = 0;
     shapes.on_call = [&](std::string_view function, const std::vector<Shape>& arguments) {
       return call(function, arguments, context);
@@ -106,19 +132,97 @@ class UnitReader {
         for (uint32_t n = 0; n < tree.child_count(body); ++n)
           locals.emplace(shapes.name_of(tree.child(body, n)), tree.child(body, n));
       if (shapes.name_of(block) != "include") continue;
-      const Shape included = include(shapes.of(body).at("path"), context);
-      if (std::string label;
-          tree.child_count(block) > 2 && hcl::literal_text(sources, tree, tree.child(block, 1), &label))
-        includes[label] = included;
+      const Shape arguments = shapes.of(body);
+      const Shape::Texts strategies = arguments.at("merge_strategy").texts();
+      merges_deeply |= !strategies.empty() && strategies != Shape::Texts{"shallow"};
+      const Shape included = include(arguments.at("path"), strategies != Shape::Texts{"no_merge"}, context);
+      if (std::string label; tree.child_count(block) > 2 &&
+                             hcl::literal_text(sources, tree, tree.child(block, 1), &label) &&
+                             includes.emplace(label, included).second)
+        exposed.emplace_back(Str(label), value_of_file(arguments.at("path").exact(), context.directory));
     }
+    const TerragruntSyntax file{sources, tree, shapes, locals, {context.directory, parent_of(context.file)}};
     // After the includes, whose blocks of the same label these replace.
-    if (context.is_merged)
-      read_generate_blocks({sources, tree, shapes, locals, {context.directory, parent_of(context.file)}},
-                           unit_.generated);
-    return shapes.of(tree.root);
+    if (context.is_merged) read_generate_blocks(file, unit_.generated);
+    Shape whole = shapes.of(tree.root);
+    UnitValues values(file, Value::object(std::move(exposed)),
+                      [&](const std::string& path) { return value_of_file(&path, context.directory, true); });
+    if (context.is_inherited)
+      merge_inputs({file, values, context.file == load::join_path(directory_, load::kUnitFile), merges_deeply,
+                    has_other_dependencies_},
+                   unit_);
+    Value inputs = Value::unknown();
+    for (uint32_t i = 0; i < tree.child_count(tree.root); ++i) {
+      const hcl::NodeId item = tree.child(tree.root, i);
+      has_other_dependencies_ |= !context.is_inherited && shapes.name_of(item) == "dependency";
+      if (tree.kind(item) == hcl::NodeKind::Block && context.is_inherited) add_block(file, values, item);
+      if (tree.kind(item) == hcl::NodeKind::Attribute && shapes.name_of(item) == "inputs" && includes.empty())
+        inputs = values.of(item);
+    }
+    values_[{context.file, context.directory}] =
+        Value::object({{Str("locals"), values.all_locals()}, {Str("inputs"), inputs}});
+    return whole;
   }
 
-  Shape include(const Shape& paths, Context& context) {
+  // What `read_terragrunt_config` or an exposed `include` gives for a file that has been read.
+  Value value_of_file(const std::string* path, const std::string& start, bool is_apart = false) const {
+    const std::string file = path == nullptr ? "" : absolute_pattern(start, *path);
+    const auto found = path == nullptr ? values_.end() : values_.find({file, is_apart ? parent_of(file) : start});
+    return found == values_.end() ? Value::unknown() : found->second;
+  }
+
+  // The blocks of a later file override those of an earlier one.
+  void add_block(const TerragruntSyntax& file, UnitValues& values, hcl::NodeId block) {
+    const hcl::SyntaxTree& tree = file.tree;
+    const std::string_view type = file.shapes.name_of(block);
+    const hcl::NodeId body = file.shapes.last_child(block);
+    std::string label;
+    if (type == "dependency" && tree.child_count(block) == 3)
+      hcl::literal_text(file.sources, tree, tree.child(block, 1), &label);
+    for (uint32_t i = 0; i < tree.child_count(body); ++i) {
+      const hcl::NodeId item = tree.child(body, i);
+      const std::string_view name = file.shapes.name_of(item);
+      if (type == "terraform" && name == "source") {
+        const Value source = values.of(item);
+        unit_.source = source.kind() == ValueKind::String ? source.as_string() : "";
+        unit_.source_place = place_of(file, tree.child(item, 0));
+      }
+      if (type == "terraform" && name == "extra_arguments")
+        has_variable_files_ |= may_set_variables(file.shapes.of(item));
+      if (type == "dependencies" && name == "paths")
+        for (const Shape& path : file.shapes.of(item).in_order())
+          if (const std::string target = directory_of_unit(path); !target.empty())
+            unit_.required.emplace_back(target, place_of(file, item));
+      if (label.empty()) continue;
+      UnitDependency& dependency = unit_.blocks[label];
+      dependency.place = place_of(file, tree.child(block, 0));
+      if (name == "config_path") dependency.directory = directory_of_unit(file.shapes.of(item));
+      if (name == "mock_outputs") dependency.mocks |= file.shapes.of(item);
+      dependency.may_be_disabled |= name == "enabled" || name == "skip_outputs";
+    }
+  }
+
+  // These override the inputs.
+  static bool may_set_variables(const Shape& extra) {
+    const auto is_variable = [](const std::string& text) {
+      return known_start(text).empty() || text.starts_with("-var");
+    };
+    return std::ranges::any_of(extra.at("arguments").elements().texts(), is_variable) ||
+           std::ranges::any_of(extra.fields(), [](const auto& one) {
+             return one.first.ends_with("_var_files") || one.first == "env_vars";
+           });
+  }
+
+  // Empty unless the path is certain.
+  std::string directory_of_unit(const Shape& path) const {
+    if (path.exact() == nullptr) return {};
+    const std::string target = without_links(absolute_pattern(directory_, *path.exact()));
+    return target.ends_with(".hcl") ? parent_of(target) : target;
+  }
+
+  Shape include(const Shape& paths, bool inherits, Context& context) {
+    // Of several possible files, none is certain.
+    is_incomplete_ |= paths.exact() == nullptr || paths.exact()->ends_with(".json");
     Shape out;
     bool found = false;
     for (const std::string& path : paths.texts()) {
@@ -131,7 +235,7 @@ class UnitReader {
       if (!readable || !is_regular_file(file)) continue;
       unit_.includes.insert(file);
       context.include_directories.insert(parent_of(file));
-      out |= read_file({file, context.directory, context.is_merged});
+      out |= read_file({file, context.directory, context.is_merged, context.is_inherited && inherits});
     }
     unit_.unreadable |= !found;
     return out;
@@ -250,6 +354,7 @@ class UnitReader {
     unit_.values.push_back(generated);
     for (const std::string& text : generated.texts()) {
       unit_.generates_backend |= text.find("backend") != std::string::npos || text.starts_with(kAnyText);
+      unit_.generates_outputs |= text.find("output") != std::string::npos || text.starts_with(kAnyText);
       unit_.generates_state_read |= text.find("terraform_remote_state") != std::string::npos;
     }
   }
@@ -269,7 +374,11 @@ class UnitReader {
   std::set<std::string> rendering_;  // the templates that are being read
   Shape backend_;
   Shape backend_arguments_;
-  std::map<std::pair<std::string, std::string>, Shape> known_;  // by file and directory
+  std::map<std::pair<std::string, std::string>, Shape> known_;   // by file and directory
+  std::map<std::pair<std::string, std::string>, Value> values_;  // likewise
+  bool is_incomplete_ = false;  // it may have inputs and references in files that were not read
+  bool has_variable_files_ = false;
+  bool has_other_dependencies_ = false;  // in a file that is not merged
 };
 
 }  // namespace

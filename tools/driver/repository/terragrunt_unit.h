@@ -1,4 +1,5 @@
-// What a `terragrunt.hcl` refers to, without running Terragrunt or any command that the file names.
+// The one reader of a Terragrunt unit: what its files refer to and pass on, without running Terragrunt or any
+// command that they name.
 #pragma once
 
 #include <map>
@@ -15,6 +16,36 @@
 
 namespace pravo::repository {
 
+struct UnitPlace {
+  std::string file;  // absolute
+  uint32_t begin = 0;
+  uint32_t end = 0;
+};
+
+struct UnitInput {
+  Value value;  // what cannot be computed is unknown
+  UnitPlace place;
+  bool is_own = false;  // the unit's own file has its key; other inputs are shared on purpose
+};
+
+// A reference to `dependency.LABEL.outputs`.
+struct OutputRead {
+  std::string label{};                // empty: any dependency
+  std::vector<std::string> path{};    // the output and constant keys in it; empty: any output
+  std::string input{};                // that it reaches; empty: something else, or any input
+  std::vector<std::string> target{};  // the keys in that input
+  bool is_direct = false;             // the value at `target` is the one at `path`
+  bool is_optional = false;           // the expression allows for its absence
+  UnitPlace place{};
+};
+
+struct UnitDependency {
+  std::string directory;  // empty: not known
+  UnitPlace place;
+  Shape mocks;
+  bool may_be_disabled = false;
+};
+
 // Paths are absolute patterns.
 struct TerragruntUnit {
   bool unreadable = false;  // a file of it is missing or has a syntax error
@@ -22,6 +53,7 @@ struct TerragruntUnit {
   bool has_source = false;
   bool generates_backend = false;
   bool generates_state_read = false;
+  bool generates_outputs = false;      // that its source does not declare
   std::set<std::string> modules;       // what a local `source` may be
   std::set<std::string> packaged;      // the paths after `//` in a `source` that is not known to be local
   std::set<std::string> includes;      // exact
@@ -31,6 +63,16 @@ struct TerragruntUnit {
   std::optional<StateAddress> state;   // of `remote_state`
   // By label. The file of `remote_state` is not among them: it has only a backend.
   std::map<std::string, GeneratedFile> generated;
+  std::string source;  // after merging; empty if it is not known
+  UnitPlace source_place;
+  std::map<std::string, UnitInput, std::less<>> inputs;
+  bool has_other_inputs = false;                 // possibly
+  std::map<std::string, UnitDependency> blocks;  // by the label of `dependency`
+  std::vector<OutputRead> reads;
+  std::vector<std::pair<std::string, UnitPlace>> required;  // the directories that it certainly depends on
+  bool is_template = false;                                 // it reads the `values` of a stack
+  bool is_stack = false;
+  std::set<std::string> templates;  // of a stack: its local sources
 };
 
 bool is_terragrunt_name(std::string_view name);

@@ -1,19 +1,22 @@
-// The values that a Terragrunt unit gives to the variables of its module.
+// Merges the `inputs` of a unit's files, and finds by their syntax where the outputs of dependencies go.
 #pragma once
 
-#include <map>
-#include <string>
-
-#include "ir/value/value.h"
+#include "tools/driver/repository/terragrunt_unit.h"
+#include "tools/driver/repository/unit_values.h"
 
 namespace pravo::repository {
 
-struct UnitInputs {
-  std::map<std::string, Value, std::less<>> values;  // unknown unless they are constants
-  bool has_others = false;                           // possibly
+struct InputsOfFile {
+  const TerragruntSyntax& file;
+  UnitValues& values;
+  bool is_own = false;
+  bool merges_deeply = false;         // with the files before it
+  bool reads_through_config = false;  // a file of `read_terragrunt_config` has dependencies
 };
 
-// Reads only the unit's own file.
-UnitInputs read_unit_inputs(const std::string& directory);
+// Call it for the included files first.
+void merge_inputs(const InputsOfFile& from, TerragruntUnit& unit);
+
+UnitPlace place_of(const TerragruntSyntax& file, hcl::NodeId node);
 
 }  // namespace pravo::repository

@@ -52,6 +52,17 @@ std::string unchecked_modules_text(const driver::CheckResult& result) {
                      result.roots.size() > 1 ? " in " + counted_noun(roots.size(), "configuration") : "");
 }
 
+std::string unchecked_units_text(const driver::CheckResult& result) {
+  if (result.unchecked_units.empty()) return {};
+  const bool are_all_remote = result.unfetched_units == result.unchecked_units.size();
+  return fmt::format(
+      "Terragrunt units that were not checked: {} of {}. {}\n", result.unchecked_units.size(), result.units,
+      are_all_remote ? "Run `pravoc init DIR/...` to fetch their sources."
+      : result.unfetched_units > 0
+          ? fmt::format("`pravoc init DIR/...` fetches the sources of {}.", result.unfetched_units)
+          : fmt::format("The source is computed, missing or has errors in {}.", some_of(result.unchecked_units)));
+}
+
 // Errors cannot be suppressed, and those of a repository are often in examples and retired code.
 std::string stopped_roots_text(const driver::CheckResult& result) {
   std::vector<std::string> stopped;
@@ -74,7 +85,7 @@ std::string check_limits_text(const driver::CheckResult& result) {
   std::string out = stopped_roots_text(result);
   if (!result.unused_variable_files.empty())
     out += fmt::format("No root was evaluated with {}.\n", some_of(result.unused_variable_files));
-  return out + unchecked_modules_text(result) + unchecked_providers_text(result);
+  return out + unchecked_units_text(result) + unchecked_modules_text(result) + unchecked_providers_text(result);
 }
 
 }  // namespace pravo::cli

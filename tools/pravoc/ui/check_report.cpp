@@ -132,6 +132,7 @@ void CheckReport::write_json(const driver::CheckResult& result, Listing listing)
       if (!release.empty()) out["indexed_releases"][address].push_back(release);
   }
   if (!result.unused_variable_files.empty()) out["unused_variable_files"] = result.unused_variable_files;
+  if (!result.unchecked_units.empty()) out["unchecked_units"] = result.unchecked_units;
   if (const auto libraries = library_directories(result); !libraries.empty()) out["libraries"] = libraries;
   out_.write(dump_check_json(out) + "\n");
 }

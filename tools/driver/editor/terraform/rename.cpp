@@ -9,6 +9,7 @@
 #include "frontend/hcl/json_text.h"
 #include "frontend/terraform/edit/parsed_files.h"
 #include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/file_names.h"
 #include "ir/base/unicode.h"
 #include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/terraform/moved_blocks.h"
@@ -172,7 +173,7 @@ class Renamer {
       check_hidden_calls(*module);
       if (is_root && old_.kind == Declared::Output) check_remote_states(*module);
       for (const std::string& path : module->other_files)
-        if (is_root && file_name(path).ends_with("terragrunt.hcl"))
+        if (is_root && file_name(path).ends_with(load::kUnitFile))
           refuse_if_mentioned(project_.document(path), "pravoc does not read such files");
     }
     // These tests belong to the directory above, but could as well be run here.

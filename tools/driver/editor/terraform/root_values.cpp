@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "passes/analysis/secret_classifier.h"
 #include "passes/analysis/secret_marker.h"
 #include "runtime/partial/value_probe.h"
@@ -149,7 +150,7 @@ class RootValues::Evaluation {
                         ? fmt::format("TF_VAR_{}", c_.names.text(variable.name))
                     : origin == frontend::VariableOrigin::VarOption ? "pravoc.hcl"
                     : given->second.range.valid()                   ? place(given->second.range)
-                                                                    : set.name() + "/terragrunt.hcl");
+                                                  : fmt::format("{}/{}", set.name(), load::kUnitFile));
     }
     out.insert(out.end(), defaults.begin(), defaults.end());
     return out;
