@@ -356,13 +356,6 @@ Repository changes_since(const std::vector<std::string>& commits, std::string st
   return out;
 }
 
-// Without Git's list of files, only the directories with sources are candidates.
-void add_omitted_units(const repository::RootCandidates& found, AffectedRoots& out) {
-  for (const std::string& directory : found.units)
-    if (!driver::has_sources(directory) && !driver::description_of(directory)->is_excluded)
-      out.omitted.push_back({directory, OmittedRoot::Kind::Unit});
-}
-
 }  // namespace
 
 std::string AffectedRoot::label() const { return driver::with_environment(directory, environment); }
@@ -388,7 +381,6 @@ AffectedRoots find_affected(const RootQuery& query) {
   for (const std::string& directory : selection.absent)
     out.omitted.push_back({repository.shown(directory), OmittedRoot::Kind::Absent});
   const repository::RootCandidates found = repository::find_source_directories(query.arguments);
-  if (query.since.empty()) add_omitted_units(found, out);
   if (query.only.empty())
     for (const std::string& directory : repository::find_ignored_roots(found))
       out.omitted.push_back({repository.shown(Scope(directory).directory), OmittedRoot::Kind::Ignored});

@@ -48,7 +48,11 @@ const std::set<std::string>& ChangeIndex::changes_of(const Input& input) {
     find_in_directory(input.pattern, search);
   else
     find_matching(input.pattern, search, 0);
-  if (input.kind == Input::Kind::Guess) std::erase_if(search.found, is_document_or_test);
+  if (input.kind == Input::Kind::Guess || input.kind == Input::Kind::AnyModule)
+    std::erase_if(search.found, is_document_or_test);
+  if (input.kind == Input::Kind::AnyModule)
+    std::erase_if(search.found,
+                  [](const std::string& path) { return repository::is_terragrunt_name(repository::last_name(path)); });
   return entry->second = std::move(search.found);
 }
 

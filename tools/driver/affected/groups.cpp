@@ -27,7 +27,12 @@ std::vector<Stage> find_stages(AffectedRoots& listing, const std::vector<std::st
     listing.error = "the order of the affected roots is not proved; see the warnings, and run `pravoc check ./...`";
     return {};
   }
+  const bool has_units = std::ranges::count(listing.roots, "terragrunt", &AffectedRoot::kind) > 0;
   omit_undeployable(listing);
+  if (has_units && listing.roots.empty()) {
+    listing.error = "no affected root can be deployed; apply Terragrunt units with `terragrunt run --all -- apply`";
+    return {};
+  }
   std::vector<Stage> out{{""}};
   for (const std::string& name : environments) out.push_back({name});
   const auto count = static_cast<unsigned>(listing.roots.size());

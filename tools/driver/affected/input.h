@@ -11,6 +11,7 @@ struct Input {
   enum class Kind : uint8_t {
     Read,       // the files that the pattern matches
     Guess,      // the same, without documents and tests
+    AnyModule,  // the same, and without the files that make a Terragrunt unit
     Directory,  // the files in and below it, without documents, tests and other configurations
   };
 

@@ -90,10 +90,14 @@ Selection select_directories(const std::vector<Scope>& scopes, const Repository&
       return out;
     }
     std::vector<std::string> found;
-    if (scope.recursive)
-      found = repository::find_source_directories({scope.directory + "/..."}).directories;
-    else if (is_configuration_directory(scope.directory))
+    if (scope.recursive) {
+      repository::RootCandidates below = repository::find_source_directories({scope.directory + "/..."});
+      found = std::move(below.directories);
+      for (const std::string& file : below.hcl_files)
+        if (repository::is_terragrunt_name(repository::last_name(file))) found.push_back(repository::parent_of(file));
+    } else if (is_configuration_directory(scope.directory)) {
       found = {scope.directory};
+    }
     const auto is_selected = [&](const std::string& directory) { return scope.selects(directory); };
     std::ranges::copy_if(known, std::back_inserter(found), is_selected);
     if (found.empty() && std::ranges::none_of(deleted, is_selected)) {

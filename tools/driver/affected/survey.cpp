@@ -113,6 +113,7 @@ class Surveyor {
       if (repository::is_terragrunt_name(repository::last_name(file)) &&
           repository::is_within(directory, repository::parent_of(file)))
         out_.wrapped.insert(repository::parent_of(file));
+    out_.wrapped.insert(unit.templates.begin(), unit.templates.end());
     for (const std::string& file : unit.files)
       out_.inputs.insert({Input::Kind::Read, file, ", and Terragrunt may read it for the unit"});
     Argument argument{"", "", {directory}, ", and a value of the unit may name it"};
@@ -124,7 +125,10 @@ class Surveyor {
   // Loads a module again, as Terragrunt runs it.
   void add_overlay(const repository::TerragruntUnit& unit, const std::string& module) {
     const UnitOverlay overlay = unit_overlay(unit, out_.directory, module, repository_);
-    if (overlay.may_hide_calls) depend_on_all("a file that Terragrunt generates may call any module");
+    if (overlay.may_hide_calls)
+      out_.inputs.insert({Input::Kind::AnyModule,
+                          {repository::kAnyText},
+                          ", and a file that Terragrunt generates may call any module"});
     if (!overlay.files.empty()) {
       driver::DocumentFileSystem files(overlay.files);
       const load::ScopedFileSystem scope(&files);

@@ -279,8 +279,8 @@ void run_init(InitOptions options, Session& session) {
   options.shared = &shared;
   options.input = false;
   for (std::string& directory : options.plugin_directories) directory = std::filesystem::absolute(directory);
-  const bool are_ready = initialize_roots(root_query(options.roots, options.since, options.only), interrupts.count(),
-                                          session, ui, [&](bool is_repeated) {
+  const bool are_ready = initialize_roots(root_query(options.roots, options.since, options.only), options.upgrade,
+                                          interrupts.count(), session, ui, [&](bool is_repeated) {
                                             options.is_repeated = is_repeated;
                                             initialize(options, interrupts, session, ui);
                                             return std::exchange(session.exit_code, kError) == kOk;

@@ -12,7 +12,7 @@ namespace pravo::cli {
 
 // Calls `initialize` in the directory of each root, with its environment selected, and tells it whether it has been
 // there before. A failure stops no other root. Returns whether all succeeded.
-bool initialize_roots(const affected::RootQuery& query, const std::atomic<int>& interrupts, Session& session,
-                      InstallUi& ui, llvm::function_ref<bool(bool is_repeated)> initialize);
+bool initialize_roots(const affected::RootQuery& query, bool upgrades, const std::atomic<int>& interrupts,
+                      Session& session, InstallUi& ui, llvm::function_ref<bool(bool is_repeated)> initialize);
 
 }  // namespace pravo::cli

@@ -30,7 +30,7 @@ constexpr OmissionText kOmissionTexts[] = {
     {affected::OmittedRoot::Kind::Module, "module",
      "configured like a root, but used as a module; name it as an argument to include it"},
     {affected::OmittedRoot::Kind::Absent, "absent", "not checked out, so not analysed"},
-    {affected::OmittedRoot::Kind::Unit, "unit", "a Terragrunt unit, which only Terragrunt can run"},
+    {affected::OmittedRoot::Kind::Unit, "unit", "a Terragrunt unit; apply it with `terragrunt run --all -- apply`"},
     {affected::OmittedRoot::Kind::Example, "example",
      "in `check.exclude`, and without a state; name it as an argument to include it"},
     {affected::OmittedRoot::Kind::Pattern, "pattern",
