@@ -43,7 +43,7 @@ class PlanRedactor {
   PlanRedactor(const PlanRedactor&) = delete;
 
   bool holds_declared(std::string_view text) {
-    return seeks_declared_ && declared().is_in(text) && !public_parts_.contains(text);
+    return seeks_declared_ && declared().is_in(text) && (!public_parts_.contains(text) || flow_.foreign.contains(text));
   }
 
   void run() {
@@ -81,7 +81,9 @@ class PlanRedactor {
     for (const InstanceChange& change : plan_.changes)
       if (const InstanceObject* prior = prior_object(plan_, change))
         add_unmarked_texts(parse_record(prior->hidden, true), public_parts_);
-    return declared_.emplace(declared_secrets(plan_, schemas_.registry()));
+    declared_.emplace(declared_secrets(plan_, schemas_.registry()));
+    for (const std::string& text : flow_.foreign) declared_->add(Value::string(text));
+    return *declared_;
   }
 
   void add_messages() {
@@ -155,8 +157,10 @@ class PlanRedactor {
     const ResourceAddress& resource = change.address.resource;
     const Value old = parse_record(stored, flow_.has_guesses);
     ValueRedactor::Change sides{change.before, change.after, {}, old, resource.type, resource.name, is_drift};
-    // The text does not use the outlines of a record, which may hide a declared secret behind `nonsensitive`.
-    sides.is_unchanged = seeks_declared_ && change.is_news() && !old.is_null() && !drifted_.contains(change.address) &&
+    // The text does not use the outlines of a record, which may hide a declared secret behind `nonsensitive`. An apply
+    // under Terragrunt does not know the secrets of other roots, so it records them as public.
+    sides.is_unchanged = seeks_declared_ && flow_.foreign.empty() && change.is_news() && !old.is_null() &&
+                         !drifted_.contains(change.address) &&
                          (flow_.has_guesses || stored.find(kWithheldText) == std::string_view::npos);
     if (sides.is_unchanged || any(change.before.deep_marks() | change.after.deep_marks()))
       sides.schema = schemas_.schema(change.provider, resource, change.before.is_null() ? change.after : change.before);

@@ -33,6 +33,7 @@
 #include "tools/pravoc/commands/drift.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/commands/schema.h"
+#include "tools/pravoc/commands/unit_child.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
 #include "tools/pravoc/options/directory_arguments.h"
@@ -234,6 +235,7 @@ int run_program(Session& session, int argc, char** argv) {
   if (!fault.empty()) return fail_before_parsing(session, diag::InvalidEnvironment.kind, fault);
   rewrite_version(arguments);
   if (arguments.empty()) arguments.emplace_back("--help");
+  if (hand_over_output(arguments, session)) return exit_code(session);
   open_core_log();
   write_log(runtime::LogLevel::Info,
             fmt::format("pravoc {}, command `{}`", PRAVO_VERSION, find_command(app, arguments).words));

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <atomic>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -137,6 +139,10 @@ struct PlanOptions {
   preflight::MemberListing* listing = nullptr;  // takes the place of the pre-flight checks
   bool traces_secrets = false;                  // for Plan::secret_flow
   bool records_secrets = false;  // the same, for a plan that is only applied: it needs no flow without a source
+  // For that flow: the sensitive outputs of other roots that reach this one through Terragrunt, and by root variable
+  // the texts that are made from them. The unknown parts of such a variable count too.
+  std::vector<Value> foreign_secrets;
+  std::map<std::string, std::set<std::string, std::less<>>> secret_inputs;
 
   bool allows_destroy(InstanceAddress address) const {
     if (const std::string path(superseded_path(address.resource.name)); !path.empty()) address.resource.name = path;

@@ -142,6 +142,7 @@ void analyse_loaded(Compilation& c, const CompileOptions& options, const std::fu
     // Nobody should type answers for a configuration that is refused.
     c.inputs = c.configuration->read_inputs(options.variables,
                                             options.ask && !will_have_errors(c) ? options.ask : nullptr, c.diags);
+    if (options.revise_inputs) options.revise_inputs(c);
   };
   if (!options.run_lowering) {
     read_variables();

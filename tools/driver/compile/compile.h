@@ -47,6 +47,8 @@ struct CompileOptions : frontend::LoadOptions {
   SchemaSource* schemas = nullptr;            // of providers that are not built in; null: nothing is known of them
   // Looks at what was loaded before providers are asked about it. Where it reports errors, nobody is asked.
   std::function<void(Compilation&)> examine;
+  // May replace the values of root variables once they are read.
+  std::function<void(Compilation&)> revise_inputs;
   bool planning = false;            // what `plan` refuses is an error, not a warning
   bool lenient = false;             // as when planning, errors in code that may not run are not reported
   bool prove = false;               // what becomes of each secret, too

@@ -13,6 +13,7 @@
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/work_tree.h"
 #include "tools/driver/drift/listed_members.h"
+#include "tools/driver/preview/unit_run.h"
 #include "tools/driver/run/plan_request.h"
 #include "tools/driver/run/plan_review.h"
 
@@ -26,8 +27,14 @@ class DriftReader : public RunListener {
       : runs_(runs), out_(out), objects_(objects) {}
 
   // False after an error.
-  bool read(const RunSettings& settings, std::vector<std::string> exclusions) {
-    const std::unique_ptr<Run> run = runs_.open(out_.root, settings, *this);
+  bool read(const RunSettings& settings, const std::vector<std::string>& exclusions) {
+    if (!needs_terragrunt(out_.root)) return read_objects(settings, exclusions);
+    return unit_.emplace(out_.root, runs_, *this).run([&] { return read_objects(settings, exclusions); });
+  }
+
+ private:
+  bool read_objects(const RunSettings& settings, std::vector<std::string> exclusions) {
+    const std::unique_ptr<Run> run = unit_ ? unit_->open(settings) : runs_.open(out_.root, settings, *this);
     std::optional<runtime::PlanOptions> options = run ? plan_options({}, run->addresses(), run->diags) : std::nullopt;
     std::optional<runtime::State> state = options ? read_intended_state(*run) : std::nullopt;
     if (!options || !state) return false;
@@ -37,6 +44,7 @@ class DriftReader : public RunListener {
       return false;
     }
     options->allows_deferral = options->traces_secrets = true;
+    if (unit_) unit_->add_secrets(*options);
     const std::string directory = run->host().environment.resolve(".");
     const MemberRules rules(directory, *state);
     if (std::string error = rules.error(); !error.empty()) out_.errors.push_back(std::move(error));
@@ -65,7 +73,6 @@ class DriftReader : public RunListener {
     return is_closed && result.ok;
   }
 
- private:
   // The plan has used the state in place of their answers, so it shows no drift for them.
   void report_doubted(const DriftContext& context) {
     for (const runtime::InstanceChange& change : plan_->drift) doubted_.erase(change.address.to_string());
@@ -107,7 +114,7 @@ class DriftReader : public RunListener {
       if (d.severity == Severity::Error || d.kind == diag::MembersNotListed.kind) errors.add(d);
       if (d.kind == diag::RefreshIgnored.kind || d.kind == diag::RefreshInDoubt.kind) doubted_.insert(d.address);
     }
-    errors = published_diagnostics(compilation, errors, plan_.get());
+    errors = published_diagnostics(compilation, unit_ ? unit_->without_secrets(errors) : errors, plan_.get());
     add_error_lines(compilation, errors, out_.errors);
     runs_.report(out_.root, compilation, errors);
   }
@@ -115,6 +122,7 @@ class DriftReader : public RunListener {
   RootRuns& runs_;
   RootDrift& out_;
   runtime::RootObjects& objects_;
+  std::optional<UnitRun> unit_;
   std::unique_ptr<runtime::Plan> plan_;
   std::set<std::string> doubted_;  // the objects that differ from the state, if the right server has answered
 };

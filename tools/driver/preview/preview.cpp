@@ -8,6 +8,8 @@
 #include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
 
+#include "frontend/terraform/load/file_system.h"
+#include "ir/base/path.h"
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/repository.h"
@@ -19,6 +21,7 @@
 #include "tools/driver/preview/base_protection.h"
 #include "tools/driver/preview/harmless_destroys.h"
 #include "tools/driver/preview/root_queue.h"
+#include "tools/driver/preview/unit_run.h"
 #include "tools/driver/repository/state_reads.h"
 #include "tools/driver/run/plan_review.h"
 
@@ -62,6 +65,10 @@ std::string_view advice_to_reader(const Diagnostic& d, bool has_unknown_inputs) 
   return "";
 }
 
+void add_sorted(std::vector<std::string>& list, const std::string& text) {
+  if (std::ranges::count(list, text) == 0) list.insert(std::ranges::lower_bound(list, text), text);
+}
+
 // One attempt to plan a root.
 class RootAttempt : public RunListener, public runtime::UpstreamRoots {
  public:
@@ -76,7 +83,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         has_left_state_(std::ranges::count(preview.listing.abandoned, root_.label()) > 0) {}
 
   void run(const RunRequest& request, BaseRevision& base) {
-    std::optional<RootQueue::Result> result = plan(request, base);
+    std::optional<RootQueue::Result> result = needs_terragrunt(root_) ? plan_unit(request, base) : plan(request, base);
     if (is_early_) return queue_.put_back(index_);
     add_root_findings(out_, findings_);
     if (!result) out_.status = is_blocked_ ? PreviewStatus::Blocked : PreviewStatus::Failed;
@@ -84,13 +91,31 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   }
 
  private:
+  std::optional<RootQueue::Result> plan_unit(const RunRequest& request, BaseRevision& base) {
+    unit_.emplace(root_, runs_, *this, [this](const std::string& directory) {
+      const RootQueue::Link link = queue_.resolve_unit(index_, directory);
+      if (link.kind != RootQueue::Link::Kind::NoWriter) return follow(link, "a dependency");
+      add_sorted(out_.unresolved, fmt::format("it depends on `{}`, which is not selected",
+                                              relative_path(Environment().absolute_directory(), directory)));
+      return Answer();
+    });
+    std::optional<RootQueue::Result> result;
+    const bool ok = unit_->run([&] {
+      queue_.set_state(index_, name_of_written_state(unit_->environment(), request));
+      return (result = plan(request, base)).has_value();
+    });
+    is_blocked_ |= unit_->is_blocked();
+    return ok ? std::move(result) : std::nullopt;
+  }
+
   std::optional<RootQueue::Result> plan(const RunRequest& request, BaseRevision& base) {
-    const std::unique_ptr<Run> run = runs_.open(root_, request, *this);
+    const std::unique_ptr<Run> run = unit_ ? unit_->open(request) : runs_.open(root_, request, *this);
     std::optional<runtime::PlanOptions> options =
         run ? plan_options(request, run->addresses(), run->diags) : std::nullopt;
     if (!options || (!request.out.empty() && !accepts_plain_text(*run))) return std::nullopt;
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->upstream = this;
+    if (unit_) unit_->add_secrets(*options);
     BaseProtection protection(base, *run);
     if (base.exists()) options->is_protected_in_base = std::ref(protection);
     std::optional<runtime::State> stored = read_intended_state(*run);
@@ -190,24 +215,26 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   }
 
   Answer find(const runtime::StateIdentity& state, const std::string& reader) override {
-    using Kind = RootQueue::Link::Kind;
     const RootQueue::Link link = queue_.resolve(index_, state);
-    const auto note = [](std::vector<std::string>& list, const std::string& text) {
-      if (std::ranges::count(list, text) == 0) list.insert(std::ranges::lower_bound(list, text), text);
-    };
+    const bool is_external = link.kind == RootQueue::Link::Kind::NoWriter &&
+                             repository::is_external(state.name, description_of(root_.directory)->external_states);
+    return is_external ? Answer() : follow(link, fmt::format("`{}`", reader));
+  }
+
+  Answer follow(const RootQueue::Link& link, const std::string& reader) {
+    using Kind = RootQueue::Link::Kind;
     switch (link.kind) {
       case Kind::Stored:
-        if (link.writer != root_.label()) note(out_.reads, link.writer);
+        if (link.writer != root_.label()) add_sorted(out_.reads, link.writer);
         return {};
       case Kind::NoWriter:
-        if (repository::is_external(state.name, description_of(root_.directory)->external_states)) return {};
-        note(out_.unresolved, fmt::format("`{}` reads a state that no single selected root writes; "
-                                          "check its address and environment, select its root too, or add it to "
-                                          "`external_states` in `pravoc.hcl`",
-                                          reader));
+        add_sorted(out_.unresolved, fmt::format("{} reads a state that no single selected root writes; "
+                                                "check its address and environment, select its root too, or add it to "
+                                                "`external_states` in `pravoc.hcl`",
+                                                reader));
         return {};
       case Kind::Cycle:
-        note(out_.unresolved, fmt::format("`{}` reads `{}`, which depends on this root", reader, link.writer));
+        add_sorted(out_.unresolved, fmt::format("{} reads `{}`, which depends on this root", reader, link.writer));
         return {};
       case Kind::Pending:
       case Kind::Failed:
@@ -216,19 +243,20 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       case Kind::Planned:
         break;
     }
-    note(out_.reads, link.writer);
+    add_sorted(out_.reads, link.writer);
     earlier_.insert(&link.result->planned);
     earlier_.insert(link.result->planned.earlier.begin(), link.result->planned.earlier.end());
     for (const auto& [name, output] : link.result->planned.outputs)
       has_unknown_inputs_ |= !output.value.is_wholly_known();
     if (!link.result->is_certain)
-      note(out_.unresolved, fmt::format("`{}` reads `{}`, which has an unresolved link", reader, link.writer));
+      add_sorted(out_.unresolved, fmt::format("{} reads `{}`, which has an unresolved link", reader, link.writer));
     return {&link.result->planned};
   }
 
   void report(const Compilation& compilation, const Diagnostics& reported) override {
     if (is_early_) return;
-    const Diagnostics published = published_diagnostics(compilation, reported, plan_.get());
+    const Diagnostics published =
+        published_diagnostics(compilation, unit_ ? unit_->without_secrets(reported) : reported, plan_.get());
     Diagnostics diags;
     for (const Diagnostic& d : published.all()) {
       auto added = diags.add(d);
@@ -255,6 +283,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;
   bool has_unknown_inputs_ = false;
+  std::optional<UnitRun> unit_;
   std::unique_ptr<runtime::Plan> plan_;
   std::vector<runtime::PlanFinding> findings_;
 };
@@ -268,7 +297,9 @@ std::vector<RootQueue::Root> queued_roots(const affected::AffectedRoots& selecte
     for (const affected::AffectedRoot& root : listing->roots) {
       if (earlier.contains(root.label())) continue;
       RootQueue::Root queued{root.label(), "", listing == &selected};
-      if (root.kind != "terragrunt")
+      if (root.kind == "terragrunt")
+        queued.unit = load::real_path(environment.resolve(root.directory)).value_or("");
+      else
         queued.state = name_of_written_state(in_root(environment, root.directory, root.environment), request);
       for (const std::string& dependency : root.earlier)
         if (const auto found = earlier.find(dependency); found != earlier.end()) queued.expected.insert(found->second);
@@ -277,6 +308,21 @@ std::vector<RootQueue::Root> queued_roots(const affected::AffectedRoots& selecte
     }
   }
   return out;
+}
+
+constexpr std::string_view kUnitInChangeSet =
+    "a change set cannot hold a Terragrunt unit; apply units with `terragrunt run --all -- apply`";
+
+// A repository may deploy its other roots with pravoc. A unit that a change reaches, or that looks like such a root, is
+// an error instead.
+void leave_out_units(const affected::RootQuery& query, affected::AffectedRoots& listing) {
+  const size_t left_out = std::erase_if(listing.roots, [&](const affected::AffectedRoot& root) {
+    const bool is_left_out = root.kind == "terragrunt" && query.since.empty() && !has_sources(root.directory);
+    if (is_left_out) listing.omitted.push_back({root.directory, affected::OmittedRoot::Kind::Unit});
+    return is_left_out;
+  });
+  if (left_out > 0 && listing.roots.empty())
+    listing.error = fmt::format("no root is left for `{}`: {}", fmt::join(query.arguments, " "), kUnitInChangeSet);
 }
 
 // The state has the objects of commits that the checkout lacks, and a plan takes them for removed.
@@ -322,6 +368,7 @@ std::string_view status_text(RootPreview::Status status) {
 Preview preview_roots(const affected::RootQuery& query, const RunRequest& request, const PreviewHost& host,
                       PreviewUse use) {
   Preview out{find_runnable_roots(query), {}};
+  if (use == PreviewUse::ChangeSet) leave_out_units(query, out.listing);
   if (!out.listing.error.empty()) return out;
   const affected::AffectedRoots all = query.since.empty() && query.only.empty()
                                           ? out.listing
@@ -341,7 +388,9 @@ Preview preview_roots(const affected::RootQuery& query, const RunRequest& reques
       RootPreview& root = out.roots[*index] = {};
       root.directory = listed.directory;
       root.environment = listed.environment;
-      if (std::string obstacle = runs.obstacle(listed); !obstacle.empty()) {
+      const bool is_refused = use == PreviewUse::ChangeSet && listed.kind == "terragrunt";
+      if (std::string obstacle = is_refused ? std::string(kUnitInChangeSet) : runs.obstacle(listed);
+          !obstacle.empty()) {
         root.errors.push_back(std::move(obstacle));
         queue.finish(*index, std::nullopt);
       } else {

@@ -45,6 +45,26 @@ RootQueue::Link RootQueue::resolve(size_t reader, const runtime::StateIdentity& 
   const auto writes_it = [&](const Root& root) { return root.state == state.name; };
   if (std::ranges::count_if(roots_, writes_it) != 1) return {Link::Kind::NoWriter};
   const auto writer = static_cast<size_t>(std::ranges::find_if(roots_, writes_it) - roots_.begin());
+  Link link = link_to(reader, writer);
+  // Another server or account may have another state under the same name.
+  if (link.result != nullptr && state.is_remote && !state.lineage.empty() && state.lineage != link.result->lineage)
+    return {Link::Kind::NoWriter};
+  return link;
+}
+
+RootQueue::Link RootQueue::resolve_unit(size_t reader, const std::string& directory) {
+  const std::lock_guard lock(mutex_);
+  const auto writer = std::ranges::find(roots_, directory, &Root::unit);
+  return writer == roots_.end() ? Link{Link::Kind::NoWriter}
+                                : link_to(reader, static_cast<size_t>(writer - roots_.begin()));
+}
+
+void RootQueue::set_state(size_t root, std::string state) {
+  const std::lock_guard lock(mutex_);
+  roots_[root].state = std::move(state);
+}
+
+RootQueue::Link RootQueue::link_to(size_t reader, size_t writer) {
   const std::string& name = roots_[writer].label;
   if (writer == reader || !roots_[writer].is_selected) return {Link::Kind::Stored, name};
   if (!progress_[writer].is_done) {
@@ -53,10 +73,7 @@ RootQueue::Link RootQueue::resolve(size_t reader, const runtime::StateIdentity& 
     return {Link::Kind::Pending, name};
   }
   const std::optional<Result>& result = progress_[writer].result;
-  if (!result) return {Link::Kind::Failed, name};
-  // Another server or account may have another state under the same name.
-  if (state.is_remote && !state.lineage.empty() && state.lineage != result->lineage) return {Link::Kind::NoWriter};
-  return {Link::Kind::Planned, name, &*result};
+  return result ? Link{Link::Kind::Planned, name, &*result} : Link{Link::Kind::Failed, name};
 }
 
 bool RootQueue::add_order(size_t root, size_t earlier) {

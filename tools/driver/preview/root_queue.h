@@ -21,6 +21,7 @@ class RootQueue {
     bool is_selected = true;      // false: it is not affected, so its stored outputs hold
     std::set<size_t> expected{};  // the indexes of the roots that it may read, by its sources
     std::set<size_t> after{};     // of those that it has tried to read; they form no cycle
+    std::string unit{};           // the real directory of a Terragrunt unit
   };
   struct Result {
     runtime::PlannedRoot planned;
@@ -40,6 +41,9 @@ class RootQueue {
   std::optional<size_t> take();
   // After Pending, the reader has to be put back.
   Link resolve(size_t reader, const runtime::StateIdentity& state);
+  Link resolve_unit(size_t reader, const std::string& directory);
+  // The state of a unit is known only once Terragrunt has prepared it.
+  void set_state(size_t root, std::string state);
   // Lets a root wait for another, unless that closes a cycle. False if it would.
   bool add_order(size_t root, size_t earlier);
   void put_back(size_t root);
@@ -52,6 +56,7 @@ class RootQueue {
     bool is_done = false;
     std::optional<Result> result;
   };
+  Link link_to(size_t reader, size_t writer);
   bool waits_for(size_t root, size_t other) const;
 
   std::vector<Root> roots_;

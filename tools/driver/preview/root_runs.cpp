@@ -7,6 +7,7 @@
 
 #include "ir/diagnostics/repository.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compare/child.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/run/plan_review.h"
@@ -22,6 +23,10 @@ affected::AffectedRoots find_runnable_roots(const affected::RootQuery& query) {
   return out;
 }
 
+bool needs_terragrunt(const affected::AffectedRoot& root) {
+  return root.kind == "terragrunt" && (root.directory != "." || !compare::is_started_by_terragrunt());
+}
+
 void RootRuns::on_workers(const std::function<void()>& work) {
   // Roots mostly wait for APIs, but each has providers of its own, which may take hundreds of megabytes.
   constexpr unsigned kFewestWorkers = 4;
@@ -32,27 +37,32 @@ void RootRuns::on_workers(const std::function<void()>& work) {
 }
 
 std::string RootRuns::obstacle(const affected::AffectedRoot& root) const {
-  if (root.kind == "terragrunt") return "it is a Terragrunt unit, which only Terragrunt can plan";
   if (!root.shared_state.empty()) return runtime::visible_line(root.shared_state);
   return host_.signals.stop != nullptr && *host_.signals.stop > 0 ? "the command was interrupted" : "";
 }
 
 std::unique_ptr<Run> RootRuns::open(const affected::AffectedRoot& root, const RunSettings& settings,
                                     RunListener& listener, RunOperation operation) {
+  return open_run(settings, host_for(root, listener), {.operation = operation, .shows_progress = false});
+}
+
+void RootRuns::notice(const affected::AffectedRoot& root, std::string_view text) {
+  const std::lock_guard lock(mutex_);
+  host_.notice(fmt::format("{}: {}", runtime::visible_line(root.label()), text));
+}
+
+RunHost RootRuns::host_for(const affected::AffectedRoot& root, RunListener& listener) {
   const Host& shared = host_;
   RunHost host(listener, shared);
   host.signals.watch = Signals().watch;
   host.environment = in_root(host_.environment, root.directory, root.environment);
-  host.notice = [this, &root](std::string_view text) {
-    const std::lock_guard lock(mutex_);
-    host_.notice(fmt::format("{}: {}", runtime::visible_line(root.label()), text));
-  };
+  host.notice = [this, &root](std::string_view text) { notice(root, text); };
   host.before_decrypting = host_.before_reading_secrets;
   host.around_compile = [this](const Compilation& c, llvm::function_ref<bool()> compile) {
     if (c.configuration->readable() && c.configuration->has_ephemeral_values()) host_.before_reading_secrets();
     return compile();
   };
-  return open_run(settings, host, {.operation = operation, .shows_progress = false});
+  return host;
 }
 
 void RootRuns::report(const affected::AffectedRoot& root, const Compilation& compilation, const Diagnostics& diags) {

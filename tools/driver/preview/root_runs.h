@@ -14,10 +14,14 @@ struct PreviewHost : Host {
   // These are called on any thread, one at a time.
   std::function<void(const affected::AffectedRoot&, const Compilation&, const Diagnostics&)> report;
   std::function<void()> before_reading_secrets = [] {};
+  std::string own_program;  // for Terragrunt to run
 };
 
 // As find_affected(), without the roots that did not load before the changes either.
 affected::AffectedRoots find_runnable_roots(const affected::RootQuery& query);
+
+// Whether only Terragrunt has its inputs. If Terragrunt has started this process, it has passed them.
+bool needs_terragrunt(const affected::AffectedRoot& root);
 
 // Signals are watched while it lives.
 class RootRuns {
@@ -32,6 +36,9 @@ class RootRuns {
   // Null after the listener was told why. The root must outlive the run.
   std::unique_ptr<Run> open(const affected::AffectedRoot& root, const RunSettings& settings, RunListener& listener,
                             RunOperation operation = RunOperation::Plan);
+  RunHost host_for(const affected::AffectedRoot& root, RunListener& listener);
+  const PreviewHost& host() const { return host_; }
+  void notice(const affected::AffectedRoot& root, std::string_view text);
   void report(const affected::AffectedRoot& root, const Compilation& compilation, const Diagnostics& diags);
 
  private:

@@ -267,6 +267,7 @@ bool Run::compile() {
   CompileOptions options = compile_options();
   options.schemas = provider_schemas_.get();
   options.read_variables = purpose_.inputs == nullptr;
+  options.revise_inputs = host_.revise_inputs;
   options.examine = [this](Compilation& loaded) { check_chosen_providers(loaded, *providers_, host_.notice); };
   options.run_passes = !for_saved_plan || any(host_.judged_marks);
   Compilation& c = *compilation_;

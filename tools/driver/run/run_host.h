@@ -50,6 +50,8 @@ struct RunHost : Host {
   std::function<runtime::StateBackend()> backend;  // in place of the one that the configuration names
   MarkSet judged_marks = MarkSet::None;            // see Predictions
 
+  std::function<void(Compilation&)> revise_inputs;  // as in CompileOptions
+
   // Both are empty if nobody can answer.
   frontend::InputAsker ask;
   std::function<bool(const runtime::Plan&)> approve;

@@ -23,12 +23,6 @@ struct DriftOptions : RunOptions {
 
 void run_drift(const DriftOptions& options, Session& session) {
   affected::AffectedRoots listing = driver::find_runnable_roots(root_query(options.roots, ""));
-  // They count as roots that were not read.
-  std::erase_if(listing.omitted, [&](const affected::OmittedRoot& root) {
-    const bool is_unit = root.kind == affected::OmittedRoot::Kind::Unit;
-    if (is_unit) listing.roots.push_back({root.directory, "terragrunt", 0, {}, {}});
-    return is_unit;
-  });
   listing.cycles.clear();
   session.err().write(affected_warnings(listing, false));
   if (listing.error.empty() && listing.roots.empty()) listing.error = "no root is selected";

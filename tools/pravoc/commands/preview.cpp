@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/plan/plan_file.h"
@@ -11,6 +12,7 @@
 #include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/formats/affected_output.h"
 #include "tools/pravoc/formats/preview_output.h"
+#include "tools/pravoc/process/bundle.h"
 #include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/host.h"
 #include "tools/pravoc/ui/diagnostic_list.h"
@@ -56,12 +58,18 @@ driver::PreviewHost preview_host(Session& session) {
   driver::PreviewHost host;
   static_cast<driver::Host&>(host) = process_host(session);
   host.before_reading_secrets = overwrite_freed_memory;
+  host.own_program = own_executable();
   host.report = [&](const affected::AffectedRoot& root, const driver::Compilation& compilation,
                     const Diagnostics& diags) {
     std::vector<Diagnostic> told = join_instances(diags, session.display);
     std::erase_if(told, [](const Diagnostic& d) { return is_lint(d.kind); });
     for (Diagnostic& d : told) add_root_notes(root, d);
-    const RenderContext context{compilation.sources, root_prefix(root), session.err()};
+    // The files of a unit are in Terragrunt's cache.
+    const std::string prefix =
+        root.kind != "terragrunt"
+            ? root_prefix(root)
+            : relative_path(Environment().absolute_directory(), compilation.environment.absolute_directory()) + '/';
+    const RenderContext context{compilation.sources, prefix, session.err()};
     session.err().write(render_list(context, session.display, std::move(told)));
   };
   return host;

@@ -17,6 +17,7 @@
 #include "tools/pravoc/commands/recover.h"
 #include "tools/pravoc/commands/run_session.h"
 #include "tools/pravoc/commands/timed_run.h"
+#include "tools/pravoc/commands/unit_child.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/options/display_flags.h"
@@ -171,6 +172,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       options->is_destroy_command = row.kind == RunCommand::Destroy;
       options->destroy |= options->is_destroy_command;
       read_target_files(*options);
+      if (row.kind == RunCommand::Plan && hand_over_plan(*options, session)) return;
       if (!run_with_timings(*options, session, [&] { return row.run(*options, session); })) session.exit_code = kError;
     });
   }

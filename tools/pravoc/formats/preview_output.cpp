@@ -139,7 +139,7 @@ driver::Review joined_review(const driver::Preview& preview) {
          runtime::visible_line(label)});
   for (const affected::OmittedRoot& root : preview.listing.omitted)
     if (root.kind == affected::OmittedRoot::Kind::Unit)
-      all.warnings.push_back({"Only Terragrunt can plan this unit:", runtime::visible_line(root.directory)});
+      all.warnings.push_back({"Only Terragrunt can apply this unit:", runtime::visible_line(root.directory)});
   for (const std::string& directory : preview.listing.deleted)
     all.warnings.push_back({"A root was deleted, and no plan destroys its objects:", runtime::visible_line(directory)});
   for (const RootPreview& root : preview.roots) {

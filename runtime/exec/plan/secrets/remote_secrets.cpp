@@ -68,6 +68,14 @@ Value RemoteSecrets::mark_stored(const std::string& name, const StateOutput& out
   return recorder_.mark_input(marked, passes::suspicion_of(name));
 }
 
+Value RemoteSecrets::mark_input(std::string_view variable, const Value& value) {
+  const auto texts = with_.options.secret_inputs.find(std::string(variable));
+  if (texts == with_.options.secret_inputs.end()) return value;
+  return value.transform([&](std::span<const PathStep>, const Value& part) {
+    return part.is_unknown() || texts->second.contains(scalar_text(part)) ? recorder_.mark_foreign(part) : part;
+  });
+}
+
 Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
   const Value* outputs = object.find("outputs");
   // Any output of a state that only the apply reads may be sensitive.

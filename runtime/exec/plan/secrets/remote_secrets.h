@@ -15,6 +15,8 @@ class RemoteSecrets {
 
   // The object of a data source that reads another state, with marks on those outputs.
   Value mark(const InstanceAddress& reader, const Value& object);
+  // The value of a root variable, with marks on what PlanOptions::secret_inputs lists.
+  Value mark_input(std::string_view variable, const Value& value);
 
  private:
   Value mark_stored(const std::string& name, const StateOutput& output, const SecretCopies& relayed);

@@ -29,6 +29,7 @@ class SecretTrace final : private EffectSource {
   SecretTrace(const PlanParts& parts, SecretFlow& flow) : with_(parts), flow_(flow) {}
 
   void run() {
+    for (const Value& secret : with_.options.foreign_secrets) recorder_.mark_foreign(secret);
     // Evaluation adds modules, each after its caller.
     for (uint32_t m = 0; m < interpreter_.module_count(); ++m) visit(interpreter_.module(m));
     for (const InstanceChange& change : with_.plan.changes)
@@ -59,6 +60,7 @@ class SecretTrace final : private EffectSource {
     InterpreterOptions out = interpreter_options(with_.context, false);
     out.oracle = nullptr;
     hide_ephemeral_inputs(program_, out);
+    for (RootInput& input : out.inputs) input.value = remote_.mark_input(program_.text(input.name), input.value);
     out.mark_value = std::bind_front(&SecretRecorder::mark, &recorder_);
     return out;
   }
