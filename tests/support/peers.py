@@ -15,9 +15,9 @@ TIERS = ("core", "terraform", "services")
 # Every other program is in a Debian package of the core tier.
 PROGRAM_TIERS = dict.fromkeys(
     """terraform terraform-1.15 terraform-1.5 tofu cue tflint moto_server act busybox patchelf
-    vault consul nvim sshd""".split(), "terraform")
+    vault consul nvim sshd terragrunt""".split(), "terraform")
 PROGRAM_TIERS |= dict.fromkeys(
-    """terragrunt weed azurite-blob chromium chromedriver node npm pre-commit
+    """weed azurite-blob chromium chromedriver node npm pre-commit
     code-server etcd kube-apiserver
     dpkg-shlibdeps umoci skopeo unzip qemu-aarch64 mandoc zsh fish jq""".split(), "services")
 # Of the terraform tier; the others need services.

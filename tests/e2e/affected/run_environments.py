@@ -315,12 +315,12 @@ class Discovery(Repository):
                           {f"app/{name}.remote.tfbackend": "" for name in ("dev", "prod")})
         self.says("discover", BOTH, "${environment}.remote.tfbackend")
 
-    def test_only_an_include_block_hides_the_defaults(self):
+    def test_only_an_unknown_include_hides_the_defaults(self):
         self.estate.write({"main.tf": self.PICKS.replace("{}", '{ default = "huge" }') + 'variable "include_logs" {}\n',
                            "root.hcl": ""})
-        for text, is_known in (("# prices include tax\n", True), ('include { path = "root.hcl" }\n', False)):
+        for text, is_known in (('include { path = "root.hcl" }\n', True), ('include { path = get_env("A") }\n', False)):
             self.estate.write("terragrunt.hcl", text + "inputs = { include_logs = true }\n")
-            self.assertEqual("[values-not-evaluated]" not in self.says("check"), is_known)
+            self.assertEqual("[plan-would-fail]" in self.says("check"), is_known)
 
     def test_a_guess_gives_no_error(self):
         self.estate.write({"main.tf": self.PICKS, "bad.tfvars": "tier = hunter2\n", "secrets.tfvars": ""})
@@ -330,9 +330,7 @@ class Discovery(Repository):
         unit = 'terraform { source = "../../modules//m" }\ninputs = { tier = %s }\n'
         self.estate.write({"modules/m/main.tf": self.PICKS, "live/a/terragrunt.hcl": unit % '"small"',
                            "live/b/terragrunt.hcl": unit % '"huge"', "live/c/terragrunt.hcl": unit % "local.x"})
-        self.says("check ./...", "(with the inputs of `live/b`)", "all inputs of `live/c` [values-not-evaluated]")
-        self.says("plan -markdown ./...", "Only Terragrunt can plan this unit:** `live/a`")
-        self.says("drift ./...", "3 not read completely", code=1)
+        self.assertNotIn("live/c", self.says("check ./...", "(with the inputs of `live/b`)"))
 
 
 class Links(Repository):

@@ -22,10 +22,10 @@ class IgnoredInputs(ProjectCase):
         self.assertEqual(self.found(TF_VAR_region="a", TF_VAR_session_salt2="a"), [])
 
     def test_inputs_of_terragrunt(self):
-        self.write({"main.tf": SALT, "terragrunt.hcl": 'inputs = { session-salt = "a", region = "b" }\n'})
+        self.write({"main.tf": SALT, "terragrunt.hcl": 'inputs = { session-salt = "a" }\n'})
         self.assertEqual(self.found(), [("misspelt-input", "mistake")])
         self.write("terragrunt.hcl", 'inputs = { session-salt = "a", session_salt = "b" }\n')
-        self.assertEqual(self.found(), [])
+        self.assertEqual(self.found(), [("undeclared-input", "advice")])
 
     def test_variable_files(self):
         for text, kind in ("sesion_salt = 1", "mistake"), ("region = 1", "advice"), (

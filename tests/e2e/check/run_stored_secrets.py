@@ -127,7 +127,7 @@ def variable_files(parent):
 
 def terragrunt_files(parent):
     inputs = f'inputs = {{ db_password = "{CANARY}" }}\n'
-    mocks = block('dependency "db"', config_path='"../db"', mock_outputs=f'{{ password = "{CANARY}" }}')
+    mocks = block('dependency "db"', config_path='"../b"', mock_outputs=f'{{ password = "{CANARY}" }}')
     work = Repository(parent, {"m/main.tf": "", "live/root.hcl": inputs, "live/a/terragrunt.hcl": inputs + mocks,
                                "live/b/terragrunt.hcl": f"# pravoc:ignore {LITERAL}\n{inputs}"})
     wanted = [(LITERAL, "live/a/terragrunt.hcl", 1), (LITERAL, "live/root.hcl", 1)]

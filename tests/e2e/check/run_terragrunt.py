@@ -78,10 +78,9 @@ def units(top):
                                   "live/prod/cache/stage.tf": STAGE + 'output "id" {\n  value = var.stage\n}\n',
                                   "live/test/terragrunt.hcl": source("../../stacks/cache") + generate(heredoc(
                                       STAGE + 'locals {\n  zone = "a"\n}\n'))})
-    expect_equal("several units, and a copied file", codes(repository), ["note values-not-evaluated"])
+    expect_equal("several units, and a copied file", codes(repository), [])
     repository = estate(top, "", {MODULE: STAGE + USE, "live/prod/cache/more.tf": USE.replace("name", "more")})
-    expect_equal("a copied file uses the source", codes(repository),
-                 ["note values-not-evaluated", "warning possibly-generated"])
+    expect_equal("a copied file uses the source", codes(repository), ["warning possibly-generated"])
 
 
 def unknown_text(top):
@@ -117,7 +116,7 @@ def in_place(top):
     for uses in ("", 'resource "aws_vpc" "a" {\n  provider = aws.east\n}\n'):
         repository = Repository(top, files | {"app/main.tf": variables("region", "regio") + uses}, git=False)
         expect_equal("what a generated file uses", repository.findings("./..."),
-                     [("unused-variable", "app/main.tf", 4), ("values-not-evaluated", "app/main.tf", 1)])
+                     [("unused-variable", "app/main.tf", 4)])
 
 
 def secrets(top):

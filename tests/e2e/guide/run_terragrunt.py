@@ -1,19 +1,19 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-"""Follows docs/guide/secrets.md against PostgreSQL and Vault."""
+"""Follows docs/guide/terragrunt.md with the real Terragrunt."""
+import os
 import pathlib
 import sys
 
-from database_reader import database_reader
-from harness import SOURCE, main
-from servers import HOST, PostgreSQL, Vault
+import pages
+from harness import SOURCE, main, peers
 
 
 def body(directory):
-    with PostgreSQL() as database, Vault() as vault:
-        login = {"PGHOST": HOST, "PGPORT": str(database.port), "PGUSER": database.user,
-                 "PGPASSWORD": database.password, "PGSSLMODE": "disable"}
-        database_reader(pathlib.Path(directory), database, vault, login).follow(SOURCE / "docs/guide/secrets.md")
+    url = "http://127.0.0.1:9"  # the page uses no server
+    environment = {**peers.environment(), "AWS_ENDPOINT_URL": url}
+    environment["PATH"] = os.path.dirname(peers.program("terragrunt")) + os.pathsep + environment["PATH"]
+    pages.Reader(pathlib.Path(directory), url, environment).follow(SOURCE / "docs/guide/terragrunt.md")
 
 
 if __name__ == "__main__":

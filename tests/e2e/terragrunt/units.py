@@ -1,5 +1,4 @@
 """A repository of Terragrunt units."""
-import json
 import os
 
 from harness import PRAVOC, peers
@@ -13,35 +12,47 @@ ROOT = """remote_state {
 """
 
 
-def unit(module, inputs, *more):
-    return ('include "root" { path = find_in_parent_folders("root.hcl") }\n'
-            f'terraform {{\n source = "../../modules//{module}"\n' + "\n".join(one for one in more if "_hook" in one or
-                                                                              "extra_arguments" in one) + "\n}\n" +
-            "".join(one for one in more if "_hook" not in one and "extra_arguments" not in one) +
-            f"inputs = {inputs}\n")
+def unit(module, inputs, *blocks, terraform=""):
+    """`module` is a folder of `modules`, or a remote source."""
+    source = module if "::" in module else f"../../modules//{module}"
+    return (block('include "root"', 'path = find_in_parent_folders("root.hcl")') +
+            block("terraform", f'source = "{source}"', terraform) + "".join(blocks) + f"inputs = {inputs}\n")
 
 
 def dependency(name, *lines):
     return block(f'dependency "{name}"', f'config_path = "../{name}"', *lines)
 
 
+def hook(kind, script):
+    return block(f'{kind}_hook "{kind}"', 'commands = ["plan"]', f'execute = ["sh", "-c", "{script}"]')
+
+
 class Units(ProjectCase):
+    def start(self, files):
+        self.write({".gitignore": ".terragrunt-cache\n.terraform\nstate\nlog\n", "live/root.hcl": ROOT, **files})
+        self.git("init", "-q")
+
+    def git(self, *arguments, **options):
+        return self.out("-c", "user.name=a", "-c", "user.email=a@example.com", *arguments, program="git", **options)
+
+    def commit(self, **options):
+        self.git("add", "-A", **options)
+        self.git("commit", "-qm", "Change", **options)
+
+    def edit(self, name, old, new):
+        self.assertIn(old, self.read(name))
+        self.write(name, self.read(name).replace(old, new))
+
+
+class RunnableUnits(Units):
     def setUp(self):
         super().setUp()
-        program = peers.program("terragrunt")
-        self.environment["PATH"] = os.path.dirname(program) + os.pathsep + self.environment["PATH"]
+        self.environment["PATH"] = os.path.dirname(peers.program("terragrunt")) + os.pathsep + self.environment["PATH"]
 
-    def start(self, files):
-        self.write({".gitignore": ".terragrunt-cache\n.terraform\nstate\n", "live/root.hcl": ROOT, **files})
-        self.run_program("git", "init", "-q")
-
-    def run_program(self, *command):
-        return self.project.run(*command[1:], program=command[0]).stdout
-
-    def terragrunt(self, *arguments, program=PRAVOC):
-        return self.run_program(peers.program("terragrunt"), "run", "--all", "--non-interactive", "--no-color",
-                                "--tf-path", program, "--", *arguments)
+    def apply_all(self, program=PRAVOC):
+        self.out("run", "--all", "--non-interactive", "--tf-path", program, "--", "apply",
+                 program=peers.program("terragrunt"))
 
     def preview(self, *options, code=0):
-        document = json.loads(self.out("plan", "-json", *options, "./...", code=code))
+        document = self.json("plan", "-json", *options, "./...", code=code)
         return {root["directory"].removeprefix("live/"): root for root in document["roots"]}

@@ -73,8 +73,11 @@ void keep_findings_of_units(Compilation& c) {
   const std::vector<RootEnvironment> units = repository::discover_units(c);
   Diagnostics kept;
   for (const Diagnostic& d : c.diags.all()) {
-    if (d.kind == diag::UndeclaredInput.kind || (d.kind == diag::MisspeltInput.kind && c.sources.secret(d.range.file)))
+    if (d.kind == diag::UndeclaredInput.kind ||
+        (d.kind == diag::MisspeltInput.kind && c.sources.secret(d.range.file))) {
       kept.add(d);
+      continue;
+    }
     for (const RootEnvironment& one : units) {
       if (std::ranges::count(d.environments, one.name) == 0) continue;
       const auto unit = repository::terragrunt_unit(one.unit);

@@ -80,9 +80,9 @@ bool UnitRun::run(llvm::function_ref<bool()> plan) {
                "Terragrunt says:\n" +
                    runtime::visible(runtime::MessageRedactor(flow_of(outputs_.secrets()), {}).shown(result.errors)));
   is_blocked_ = outputs_.has_stand_ins() && !is_planned_;
-  return refuse(is_blocked_ ? "Terragrunt fails with stand-ins for the outputs that are known only after an apply"
-                            : fmt::format("Terragrunt has failed {} the plan; its messages are in the log",
-                                          is_planned_ ? "after" : "before"));
+  return refuse(fmt::format("Terragrunt has failed {} the plan{}; its messages are in the log",
+                            is_planned_ ? "after" : "before",
+                            is_blocked_ ? ", perhaps on the stand-in for an unknown output" : ""));
 }
 
 UnitReply UnitRun::answer_output(const UnitRequest& request) {

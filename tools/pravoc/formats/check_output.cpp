@@ -13,6 +13,7 @@
 #include "tools/driver/check/fingerprint.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/repository/ignored_roots.h"
+#include "tools/driver/repository/module_units.h"
 #include "tools/pravoc/formats/github.h"
 #include "tools/pravoc/formats/junit.h"
 #include "tools/pravoc/formats/sarif.h"
@@ -37,7 +38,7 @@ bool CheckOutput::prepare(driver::CheckRequest& request, const std::vector<std::
   }
   first_argument_ = request.roots.arguments.front();
   if (request.roots.from_pattern) driver::drop_excluded(request.roots.directories, arguments);
-  if (request.roots.directories.empty())
+  if (request.roots.directories.empty() && repository::runnable_units(request.roots).empty())
     session_.err().write("Nothing to check: `pravoc.hcl` excludes every directory.\n");
   if (const std::vector<std::string> ignored = repository::find_ignored_roots(request.roots); !ignored.empty())
     print_note(runtime::visible_line(

@@ -1,0 +1,140 @@
+#!/usr/bin/env python3
+# ctest-labels: terraform
+# ctest-timeout: 400
+"""`plan DIR/...` and `drift DIR/...` through the real Terragrunt."""
+import unittest
+
+from project_case import block
+from units import RunnableUnits, dependency, hook, unit
+
+SECRET = "canary-4f9b27d1c8"
+NETWORK = """variable "cidr" { type = string }
+resource "terraform_data" "network" { triggers_replace = var.cidr }
+output "id" { value = terraform_data.network.id }
+output "both" { value = { id = terraform_data.network.id, cidr = var.cidr } }
+output "password" {
+  value     = "%s-${var.cidr}"
+  sensitive = true
+}
+""" % SECRET
+APP = """variable "a" { type = %s }
+resource "terraform_data" "app" { input = var.a }
+"""
+MOCKS = 'mock_outputs = { id = "mocked", gone = "mocked" }'
+
+
+class Preview(RunnableUnits):
+    def pair(self, value, *blocks, **options):
+        self.start({"modules/network/main.tf": NETWORK,
+                    "modules/app/main.tf": APP % ("any" if value.startswith("{") else "string"),
+                    "live/network/terragrunt.hcl": unit("network", '{ cidr = "one" }'),
+                    "live/app/terragrunt.hcl": unit("app", "{ a = %s }" % value, dependency("network", MOCKS), *blocks,
+                                                    **options)})
+
+    def views(self, code=0):
+        return [self.says(f"plan {option} ./...", code=code) for option in ("-markdown", "", "-json")]
+
+    def test_a_change_reaches_the_next_unit(self):
+        self.pair("{ net = dependency.network.outputs.both, sum = md5(dependency.network.outputs.id) }")
+        self.apply_all()
+        self.pravoc("plan", "-detailed-exitcode", "./...")
+        self.commit()
+        self.edit("live/network/terragrunt.hcl", "one", "two")
+        text = self.says("plan -markdown -detailed-exitcode -since=HEAD ./...", code=2)
+        for line in r'cidr += "one" -> "two"', r'id += ".*" -> \(known after', r'sum += ".*" -> \(known after':
+            self.assertRegex(text[text.rindex("terraform_data.app"):], line)
+
+    def test_an_unselected_dependency_gives_its_stored_outputs(self):
+        self.pair("dependency.network.outputs.id")
+        self.says("plan live/app/...", "only a mock could stand for it", code=1)
+        self.apply_all()
+        self.commit()
+        self.edit("live/app/terragrunt.hcl", "inputs", "# a comment\ninputs")
+        self.assertEqual([(name, root["status"]) for name, root in self.preview("-since=HEAD").items()],
+                         [("app", "unchanged")])
+
+    def test_no_mock_is_shown(self):
+        self.pair("dependency.network.outputs.id")
+        self.assertNotIn("mocked", self.says("plan -markdown ./...", "input = (known after apply)"))
+        self.pair("dependency.network.outputs.gone")
+        self.edit("live/app/terragrunt.hcl", MOCKS, MOCKS + '\nmock_outputs_merge_strategy_with_state = "shallow"')
+        root = self.preview(code=1)["app"]
+        self.assertEqual((root["status"], root["changes"]), ("blocked", []))
+        self.assertIn("no output `gone`", root["errors"][0])
+
+    def test_an_unknown_output_outside_of_the_inputs_blocks_the_unit(self):
+        self.pair("1", block('generate "g"', 'path = "g.tf"', 'if_exists = "overwrite"',
+                             'contents = "# ${dependency.network.outputs.id}"'))
+        self.assertEqual(self.preview(code=1)["app"]["status"], "blocked")
+        self.apply_all()
+        self.assertEqual(self.preview()["app"]["status"], "unchanged")
+
+    def test_a_unit_after_a_failed_one_is_blocked(self):
+        self.pair("dependency.network.outputs.id")
+        self.edit("modules/network/main.tf", "triggers_replace", "nothing")
+        self.assertEqual({name: root["status"] for name, root in self.preview(code=1).items()},
+                         {"network": "failed", "app": "blocked"})
+
+    def test_a_sensitive_output_stays_hidden(self):
+        self.pair('{ url = "db://${dependency.network.outputs.password}", '
+                  'coded = base64encode(dependency.network.outputs.password), port = "visible" }')
+        self.assertIn("visible", self.views()[0])
+        for text in self.views():
+            self.assertNotRegex(text, f"{SECRET}|Y2FuYXJ5")
+        self.apply_all()
+        self.edit("live/network/terragrunt.hcl", "one", "two")
+        for text in self.views():
+            self.assertNotRegex(text, f"{SECRET}|Y2FuYXJ5")
+
+    def test_errors_do_not_quote_a_sensitive_output(self):
+        self.pair("dependency.network.outputs.password", terraform=hook("before", "echo $TF_VAR_a >&2; exit 1"))
+        self.assertNotIn(SECRET, self.says("plan ./...", "Terragrunt has failed", code=1))
+        self.pair("dependency.network.outputs.password")
+        self.edit("modules/app/main.tf", "var.a", "tonumber(var.a)")
+        for text in self.views(code=1):
+            self.assertNotIn(SECRET, text)
+
+    def test_hooks_run_around_the_plan(self):
+        log = self.path / "log"
+        self.pair("1", terraform=hook("before", f"echo before >> {log}") + hook("after", f"cat seen {log} > {log}2"))
+        self.edit("live/app/terragrunt.hcl", "echo before", "echo seen > seen; echo before")
+        self.edit("modules/app/main.tf", "var.a", 'file("seen")')
+        self.says("plan -markdown ./...", "seen")
+        self.assertEqual(self.read("log2"), "seen\nbefore\n")
+        self.edit("live/app/terragrunt.hcl", "cat seen", "exit 1; cat seen")
+        self.assertEqual(self.preview(code=1)["app"]["status"], "failed")
+
+    def test_extra_arguments(self):
+        extra = block('extra_arguments "a"', 'commands = ["plan"]', 'arguments = ["-var=a=extra"]')
+        self.pair("dependency.network.outputs.id", terraform=extra)
+        self.says("plan -markdown ./...", 'input = "extra"')
+        self.edit("live/app/terragrunt.hcl", "-var=a=extra", "-target=terraform_data.app")
+        self.says("plan ./...", "which a preview cannot follow", code=1)
+
+    def test_safeguards_apply(self):
+        self.pair("dependency.network.outputs.id")
+        self.edit("modules/app/main.tf", "{ input = var.a }",
+                  "{\n triggers_replace = var.a\n lifecycle { prevent_destroy = true }\n}")
+        self.apply_all()
+        self.edit("live/network/terragrunt.hcl", "one", "two")
+        self.says("plan ./...", "prevent_destroy", code=1)
+
+
+class Drift(RunnableUnits):
+    providers = ("local",)
+
+    def test_a_removed_file(self):
+        file = self.path / "made"
+        self.start({"modules/network/main.tf": NETWORK, "live/network/terragrunt.hcl": unit("network", '{ cidr = 1 }'),
+                    "modules/app/main.tf": 'variable "a" {}\n' + block(
+                        'resource "local_file" "f"', f'filename = "{file}"', "content = var.a"),
+                    "live/app/terragrunt.hcl": unit("app", "{ a = dependency.network.outputs.password }",
+                                                    dependency("network"))})
+        self.apply_all()
+        self.pravoc("drift", "./...")
+        file.unlink()
+        self.assertNotIn(SECRET, self.says("drift -all ./...", "local_file.f", code=None))
+
+
+if __name__ == "__main__":
+    unittest.main()
