@@ -65,11 +65,12 @@ std::string check_summary(const driver::CheckResult& result, Listing listing, do
     modules += root.modules;
     resources += root.resources;
   }
-  if (configurations == 0) return {};
+  if (configurations == 0 && result.units == 0) return {};
   const size_t errors = result.count(Severity::Error);
   const size_t warnings = result.count(Severity::Warning);
   std::string what = fmt::format("{}, {}", counted_noun(modules, "module"), counted_noun(resources, "resource"));
   if (configurations > 1) what = fmt::format("{}, {}", counted_noun(configurations, "configuration"), what);
+  if (configurations == 0) what = counted_noun(result.units - result.unchecked_units.size(), "Terragrunt unit");
   std::string out = fmt::format("Checked {} in {:.{}f} ms: {}, {}{}.\n", what, milliseconds, milliseconds < 100 ? 1 : 0,
                                 errors > 0 ? terminal.paint(Style::Error, counted_noun(errors, "error"))
                                            : terminal.paint(Style::Add, "no errors"),
