@@ -43,7 +43,7 @@ class PlanRedactor {
   PlanRedactor(const PlanRedactor&) = delete;
 
   bool holds_declared(std::string_view text) {
-    return seeks_declared_ && declared().is_in(text) && (!public_parts_.contains(text) || flow_.foreign.contains(text));
+    return seeks_declared_ && declared().is_in(text) && (!public_parts_.contains(text) || !flow_.foreign.empty());
   }
 
   void run() {
@@ -157,8 +157,8 @@ class PlanRedactor {
     const ResourceAddress& resource = change.address.resource;
     const Value old = parse_record(stored, flow_.has_guesses);
     ValueRedactor::Change sides{change.before, change.after, {}, old, resource.type, resource.name, is_drift};
-    // The text does not use the outlines of a record, which may hide a declared secret behind `nonsensitive`. An apply
-    // under Terragrunt does not know the secrets of other roots, so it records them as public.
+    // The text does not use the outlines of a record, which may hide a declared secret behind `nonsensitive`. Those of
+    // other roots may not be in it.
     sides.is_unchanged = seeks_declared_ && flow_.foreign.empty() && change.is_news() && !old.is_null() &&
                          !drifted_.contains(change.address) &&
                          (flow_.has_guesses || stored.find(kWithheldText) == std::string_view::npos);

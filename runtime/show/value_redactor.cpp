@@ -154,8 +154,11 @@ ValueRedactor::Place ValueRedactor::at_attribute(std::string_view name, bool is_
   };
   if (!is_old || change_.record.is_null()) return in(change_.config, false);
   // What a secret replaces was probably one too, which nobody had named yet.
-  const Place recorded = in(change_.record, false);
-  return recorded.given.empty() ? in(change_.config, true) : recorded;
+  Place recorded = in(change_.record, false);
+  if (secrets_.flow.foreign.empty()) return recorded.given.empty() ? in(change_.config, true) : recorded;
+  // An apply under Terragrunt does not know the secrets of other roots.
+  for (const Value* given : in(change_.config, false).given) recorded.given.push_back(given);
+  return recorded;
 }
 
 Value ValueRedactor::object(const Value& value, bool is_old) {

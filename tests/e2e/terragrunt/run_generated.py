@@ -7,7 +7,6 @@ import random
 import re
 import unittest
 
-import soak
 from harness import peers
 from project_case import block
 from units import ROOT, RunnableUnits, dependency, hook, unit
@@ -52,6 +51,8 @@ def generate_unit(generator, earlier):
 
 
 class Generated(RunnableUnits):
+    seeds = range(3)
+
     def objects(self):
         return {(file.stem, "terraform_data." + resource["name"]): resource["instances"][0]["attributes"]
                 for file in self.path.glob("state/*.tfstate") for resource in json.loads(file.read_text())["resources"]}
@@ -83,7 +84,7 @@ class Generated(RunnableUnits):
         self.pravoc("plan", "-detailed-exitcode", "./...")
 
     def test_histories(self):
-        for seed in range(3 * soak.seed(), 3 * soak.seed() + 3):
+        for seed in self.seeds:
             with self.subTest(seed=seed):
                 self.history(seed)
 

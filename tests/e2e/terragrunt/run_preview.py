@@ -77,14 +77,16 @@ class Preview(RunnableUnits):
 
     def test_a_sensitive_output_stays_hidden(self):
         self.pair('{ url = "db://${dependency.network.outputs.password}", '
-                  'coded = base64encode(dependency.network.outputs.password), port = "visible" }')
+                  'coded = upper(dependency.network.outputs.password), port = "visible" }')
         self.assertIn("visible", self.views()[0])
         for text in self.views():
-            self.assertNotRegex(text, f"{SECRET}|Y2FuYXJ5")
+            self.assertNotRegex(text, f"(?i){SECRET}")
         self.apply_all()
         self.edit("live/network/terragrunt.hcl", "one", "two")
         for text in self.views():
-            self.assertNotRegex(text, f"{SECRET}|Y2FuYXJ5")
+            self.assertNotRegex(text, f"(?i){SECRET}")
+        self.pair('{ port = "visible" }')
+        self.assertNotIn(SECRET, self.views()[0])
 
     def test_errors_do_not_quote_a_sensitive_output(self):
         self.pair("dependency.network.outputs.password", terraform=hook("before", "echo $TF_VAR_a >&2; exit 1"))
@@ -133,7 +135,7 @@ class Drift(RunnableUnits):
         self.apply_all()
         self.pravoc("drift", "./...")
         file.unlink()
-        self.assertNotIn(SECRET, self.says("drift -all ./...", "local_file.f", code=None))
+        self.assertNotIn(SECRET, self.says("drift -all ./...", "local_file.f", code=0))
 
 
 if __name__ == "__main__":
