@@ -21,6 +21,7 @@ FILES = {
     "note/main.tf": block('resource "random_password" "a"', "length = 8"),
     "modules/library/main.tf": variables("a"),
     "spec/main.cue": "package spec\n\na: 1 & 2\n",
+    "unit/terragrunt.hcl": 'terraform { source = get_env("SOURCE") }\n',
     "far/away/x.tfvars": "a = 1\n",
 }
 

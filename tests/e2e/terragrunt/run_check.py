@@ -72,7 +72,7 @@ class Check(Units):
         self.assertEqual(self.json("check", "-json", "./...")["unchecked_units"], ["live/a", "live/b"])
         self.assertEqual(len(self.json("affected", "-all", "-json")["roots"]), 2)
         self.pravoc("init", "./...")
-        self.assertEqual(self.found(), [("plan-would-fail", "mistake", "live/a/terragrunt.hcl")])
+        self.assertEqual(self.found(), [("plan-would-fail", "failure", "live/a/terragrunt.hcl")])
         self.assertNotIn("not checked", self.says("check ./..."))
         self.edit("live/b/terragrunt.hcl", "ref=v1", "ref=v2")
         self.says("init ./...", "v2", code=1)
