@@ -87,6 +87,14 @@ class Check(Units):
         self.assertEqual([root["directory"] for root in self.json("affected", "-since=HEAD", "-json")["roots"]],
                          ["live/b"])
 
+    def test_the_contents_of_generated_files_are_no_root(self):
+        self.write("live/common/provider.tf", 'provider "time" {}\n')
+        self.codes("{}", shared=block('generate "g"', 'path = "g.tf"', 'if_exists = "overwrite"',
+                                      'contents = file("./common/provider.tf")'))
+        for expected in ["live/a"], ["live/a", "live/common"]:
+            self.assertEqual([root["directory"] for root in self.json("affected", "-all", "-json")["roots"]], expected)
+            self.write("live/common/main.tf", 'resource "time_static" "a" {}\n')
+
     def test_no_deployment_of_units_reports_success(self):
         self.codes('{ tier = "small" }')
         self.commit()

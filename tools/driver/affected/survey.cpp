@@ -114,12 +114,22 @@ class Surveyor {
           repository::is_within(directory, repository::parent_of(file)))
         out_.wrapped.insert(repository::parent_of(file));
     out_.wrapped.insert(unit.templates.begin(), unit.templates.end());
-    for (const std::string& file : unit.files)
+    for (const std::string& file : unit.files) {
       out_.inputs.insert({Input::Kind::Read, file, ", and Terragrunt may read it for the unit"});
+      if (file.ends_with(".tf") && is_copied(repository::parent_of(file), unit))
+        out_.wrapped.insert(repository::parent_of(file));
+    }
     Argument argument{"", "", {directory}, ", and a value of the unit may name it"};
     argument.starts.insert(argument.starts.end(), unit.modules.begin(), unit.modules.end());
     for (const repository::Shape& value : unit.values) add_named_paths(value, argument, repository_, out_.inputs);
     out_.dependencies = unit.dependencies;
+  }
+
+  // Whether the directory only holds the contents of `generate` blocks.
+  static bool is_copied(const std::string& directory, const repository::TerragruntUnit& unit) {
+    const std::vector<std::string> names = load::list_directory(directory).primary;
+    const auto is_read = [&](const std::string& name) { return unit.files.contains(load::join_path(directory, name)); };
+    return !names.empty() && std::ranges::all_of(names, is_read) && !repository::is_terragrunt_directory(directory);
   }
 
   // Loads a module again, as Terragrunt runs it.
