@@ -16,6 +16,16 @@ namespace pravo::runtime {
 
 constexpr size_t kMostTracedValues = 5000;
 
+namespace {
+
+// They wait for the apply of another Terragrunt unit. The graph has no node for a root variable.
+bool has_unknown_inputs(const PlanParts& parts) {
+  const auto is_known = [](const RootVariable& variable) { return variable.value.is_wholly_known(); };
+  return parts.options.upstream != nullptr && !std::ranges::all_of(parts.context.variables, is_known);
+}
+
+}  // namespace
+
 NodeIndex Obstacles::target_of(const ModuleInstance& module, const ImportTarget& target) const {
   if (!with_.has_paths) return with_.graph.find(passes::without_keys(in_scope(module.path->text(), target.to)));
   return with_.graph.find_or_match(target.to, "");
@@ -75,14 +85,14 @@ void Obstacles::add_unknown_provider(ConfigIndex config, ValueRef written) {
 
 bool Obstacles::withholds_reads(ConfigIndex config) const {
   return with_.options.withholds_reads && unknown_providers_.contains(config) &&
-         pending_.is_affected(with_.order.inputs_of(config));
+         (pending_.is_affected(with_.order.inputs_of(config)) || has_unknown_inputs(with_));
 }
 
 Step<bool> Obstacles::would_withhold_reads(TaskId task) {
   const NodeIndex inputs = with_.order.inputs_of(with_.walk.config_of(with_.walk.node(task)));
-  if (!with_.options.withholds_reads || inputs == kNoNode) return false;
-  if (!with_.completion.await(task, inputs)) return Halt::Waiting;
-  if (!pending_.is_affected(inputs)) return false;
+  if (!with_.options.withholds_reads) return false;
+  if (inputs != kNoNode && !with_.completion.await(task, inputs)) return Halt::Waiting;
+  if (!pending_.is_affected(inputs) && !has_unknown_inputs(with_)) return false;
   const ConfigIndex config = PRAVO_AWAIT(with_.walk.choose_provider_instance(task));
   const Walk::EvaluatedProvider provider = PRAVO_AWAIT(with_.walk.evaluate_provider(task, {config, false}));
   return !provider.value.is_wholly_known();
@@ -142,6 +152,7 @@ void Obstacles::add_provider_error(const Diagnostic& error) {
 bool Obstacles::awaits_change(const Obstacle& obstacle) const {
   // A refresh takes the recorded instances in place of unknown ones.
   if (with_.is_refresh()) return obstacle.reason == DeferralReason::InstanceCountUnknown;
+  if (has_unknown_inputs(with_)) return true;
   if (obstacle.reason != DeferralReason::AbsentPrerequisite) return pending_.is_affected(obstacle.awaited);
   return with_.upstream.has_changes || std::ranges::any_of(with_.plan.changes, [](const InstanceChange& change) {
            return change.action != Action::NoOp && change.action != Action::Read;
