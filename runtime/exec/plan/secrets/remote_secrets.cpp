@@ -68,9 +68,20 @@ Value RemoteSecrets::mark_stored(const std::string& name, const StateOutput& out
   return recorder_.mark_input(marked, passes::suspicion_of(name));
 }
 
+RemoteSecrets::RemoteSecrets(const PlanParts& parts, SecretRecorder& recorder) : with_(parts), recorder_(recorder) {
+  for (const Value& secret : with_.options.foreign_secrets) passed_.add(secret);
+}
+
+Value RemoteSecrets::mark_copies(const Value& value) {
+  if (passed_.empty()) return value;
+  return value.transform([&](std::span<const PathStep>, const Value& part) {
+    return !any(part.marks()) && passed_.is_in(scalar_text(part)) ? recorder_.mark_foreign(part) : part;
+  });
+}
+
 Value RemoteSecrets::mark_input(std::string_view variable, const Value& value) {
   const auto texts = with_.options.secret_inputs.find(std::string(variable));
-  if (texts == with_.options.secret_inputs.end()) return value;
+  if (texts == with_.options.secret_inputs.end()) return mark_copies(value);
   return value.transform([&](std::span<const PathStep>, const Value& part) {
     return part.is_unknown() || texts->second.contains(scalar_text(part)) ? recorder_.mark_foreign(part) : part;
   });

@@ -119,7 +119,8 @@ class SecretTrace final : private EffectSource {
   Value value_of(const Evaluated& result) {
     if (result.failed()) interpreter_.report(result.fault, flow_.failures);
     recorder_.record(result.value);
-    return result.ready() ? recorder_.mark_constants(result.value) : Value::unknown().with_marks(MarkSet::Sensitive);
+    if (!result.ready()) return Value::unknown().with_marks(MarkSet::Sensitive);
+    return remote_.mark_copies(recorder_.mark_constants(result.value));
   }
 
   uint32_t instance_id(ModuleInstance& module, uint32_t resource, uint32_t row) {
