@@ -75,7 +75,7 @@ class Check(Units):
         self.assertEqual(self.found(), [("plan-would-fail", "failure", "live/a/terragrunt.hcl")])
         self.assertNotIn("not checked", self.says("check ./..."))
         self.edit("live/b/terragrunt.hcl", "ref=v1", "ref=v2")
-        self.says("init ./...", "v2", code=1)
+        self.says("init ./...", "[module-not-fetched]")
         self.says("check ./...", "not checked: 1 of 2")
 
     def test_a_computed_file_does_not_tie_units_together(self):
@@ -94,6 +94,12 @@ class Check(Units):
         for expected in ["live/a"], ["live/a", "live/common"]:
             self.assertEqual([root["directory"] for root in self.json("affected", "-all", "-json")["roots"]], expected)
             self.write("live/common/main.tf", 'resource "time_static" "a" {}\n')
+
+    def test_a_unit_in_json_is_listed(self):
+        self.write("live/b/terragrunt.hcl.json", "{}")
+        self.codes("{}")
+        self.assertEqual(len(self.json("affected", "-all", "-json")["roots"]), 2)
+        self.says("check ./...", "not checked: 1 of 2")
 
     def test_no_deployment_of_units_reports_success(self):
         self.codes('{ tier = "small" }')

@@ -4,6 +4,7 @@
 """`plan DIR/...` and `drift DIR/...` through the real Terragrunt."""
 import unittest
 
+from ports import reserved_port
 from project_case import block
 from units import RunnableUnits, dependency, hook, unit
 
@@ -20,6 +21,8 @@ output "password" {
 APP = """variable "a" { type = %s }
 resource "terraform_data" "app" { input = var.a }
 """
+GENERATE = block('generate "g"', 'path = "g.tf"', 'if_exists = "overwrite"',
+                 'contents = "resource \\"terraform_data\\" \\"g\\" { input = \\"${%s}\\" }"')
 MOCKS = 'mock_outputs = { id = "mocked", gone = "mocked" }'
 
 
@@ -63,8 +66,12 @@ class Preview(RunnableUnits):
         self.assertIn("no output `gone`", root["errors"][0])
 
     def test_an_unknown_output_outside_of_the_inputs_blocks_the_unit(self):
-        self.pair("1", block('generate "g"', 'path = "g.tf"', 'if_exists = "overwrite"',
-                             'contents = "# ${dependency.network.outputs.id}"'))
+        generate = GENERATE % "dependency.network.outputs.id"
+        self.pair("1", generate)
+        self.assertEqual(self.preview(code=1)["app"]["status"], "blocked")
+        self.write("live/shared/blocks.hcl", dependency("network", MOCKS) + generate)
+        self.pair("1", block("locals", 'shared = read_terragrunt_config("../shared/blocks.hcl")'),
+                  "generate = local.shared.generate\n")
         self.assertEqual(self.preview(code=1)["app"]["status"], "blocked")
         self.apply_all()
         self.assertEqual(self.preview()["app"]["status"], "unchanged")
@@ -88,6 +95,24 @@ class Preview(RunnableUnits):
         self.pair('{ port = "visible" }')
         self.assertNotIn(SECRET, self.views()[0])
 
+    def test_a_copy_in_a_generated_file_or_an_option_stays_hidden(self):
+        password = "dependency.network.outputs.password"
+        extra = block('extra_arguments "a"', 'commands = ["plan"]', 'arguments = ["-var=a=x-${%s}"]' % password)
+        for value in password, f"base64encode({password})":
+            self.pair("1", GENERATE % value, terraform=extra)
+            self.edit("modules/app/main.tf", "var.a", "upper(var.a)")
+            self.assertNotRegex(self.says("plan -markdown ./...", "(withheld"), f"(?i){SECRET}|Y2FuYXJ5")
+
+    def test_instances_that_wait_for_an_output_are_deferred(self):
+        self.pair("dependency.network.outputs.id")
+        self.edit("modules/app/main.tf", "input = var.a", "for_each = toset([var.a])")
+        self.says("plan ./...", "1 deferred")
+
+    def test_a_disabled_dependency(self):
+        self.pair("dependency.network.outputs.id")
+        self.edit("live/app/terragrunt.hcl", MOCKS, MOCKS + "\nskip_outputs = true")
+        self.assertNotIn("mocked", self.says("plan -markdown ./...", "has `skip_outputs`", code=1))
+
     def test_errors_do_not_quote_a_sensitive_output(self):
         self.pair("dependency.network.outputs.password", terraform=hook("before", "echo $TF_VAR_a >&2; exit 1"))
         self.assertNotIn(SECRET, self.says("plan ./...", "Terragrunt has failed", code=1))
@@ -105,6 +130,9 @@ class Preview(RunnableUnits):
         self.assertEqual(self.read("log2"), "seen\nbefore\n")
         self.edit("live/app/terragrunt.hcl", "cat seen", "exit 1; cat seen")
         self.assertEqual(self.preview(code=1)["app"]["status"], "failed")
+        self.edit("live/app/terragrunt.hcl", 'after_hook "after" {',
+                  'after_hook "after" {\nif = get_env("PRAVO_TERRAGRUNT_CHANNEL", "") == ""')
+        self.preview()
 
     def test_extra_arguments(self):
         extra = block('extra_arguments "a"', 'commands = ["plan"]', 'arguments = ["-var=a=extra"]')
@@ -113,6 +141,13 @@ class Preview(RunnableUnits):
         self.edit("live/app/terragrunt.hcl", "-var=a=extra", "-target=terraform_data.app")
         self.says("plan ./...", "which a preview cannot follow", code=1)
 
+    def test_arguments_that_only_the_apply_gets(self):
+        self.pair("1", terraform=block('extra_arguments "a"', 'commands = ["apply"]', 'arguments = ["-var=a=1"]'))
+        self.apply_all()
+        self.says("plan -detailed-exitcode ./...", "`extra_arguments` that its plan lacks", code=2)
+        self.edit("live/app/terragrunt.hcl", '["apply"]', '["apply", "plan"]')
+        self.pravoc("plan", "-detailed-exitcode", "./...")
+
     def test_safeguards_apply(self):
         self.pair("dependency.network.outputs.id")
         self.edit("modules/app/main.tf", "{ input = var.a }",
@@ -120,6 +155,18 @@ class Preview(RunnableUnits):
         self.apply_all()
         self.edit("live/network/terragrunt.hcl", "one", "two")
         self.says("plan ./...", "prevent_destroy", code=1)
+
+
+class UnknownServer(RunnableUnits):
+    providers = ("consul",)
+
+    def test_a_provider_with_an_unknown_input_reads_nothing(self):
+        reader = 'variable "a" {}\nprovider "consul" { address = var.a }\ndata "consul_datacenters" "all" {}\n'
+        self.start({"modules/network/main.tf": NETWORK, "live/network/terragrunt.hcl": unit("network", '{ cidr = 1 }'),
+                    "modules/app/main.tf": reader,
+                    "live/app/terragrunt.hcl": unit("app", "{ a = dependency.network.outputs.id }",
+                                                    dependency("network"))})
+        self.says("plan ./...", "read data.consul_datacenters.all", CONSUL_HTTP_ADDR=f"127.0.0.1:{reserved_port()}")
 
 
 class Drift(RunnableUnits):

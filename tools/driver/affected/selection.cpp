@@ -93,6 +93,7 @@ Selection select_directories(const std::vector<Scope>& scopes, const Repository&
     if (scope.recursive) {
       repository::RootCandidates below = repository::find_source_directories({scope.directory + "/..."});
       found = std::move(below.directories);
+      found.insert(found.end(), below.units.begin(), below.units.end());
       for (const std::string& file : below.hcl_files)
         if (repository::is_terragrunt_name(repository::last_name(file))) found.push_back(repository::parent_of(file));
     } else if (is_configuration_directory(scope.directory)) {

@@ -95,10 +95,12 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     unit_.emplace(root_, runs_, *this, [this](const std::string& directory) {
       const RootQueue::Link link = queue_.resolve_unit(index_, directory);
       if (link.kind != RootQueue::Link::Kind::NoWriter) return follow(link, "a dependency");
-      add_sorted(out_.unresolved, fmt::format("it depends on `{}`, which is not selected",
+      add_sorted(out_.unresolved, fmt::format("it depends on `{}`; select that unit too",
                                               relative_path(Environment().absolute_directory(), directory)));
       return Answer();
     });
+    if (unit_->applies_otherwise())
+      add_sorted(out_.unresolved, "its apply gets `extra_arguments` that its plan lacks; add \"plan\" to `commands`");
     std::optional<RootQueue::Result> result;
     const bool ok = unit_->run([&] {
       queue_.set_state(index_, name_of_written_state(unit_->environment(), request));

@@ -142,7 +142,7 @@ std::string UnitOutputs::obstacle(const OutputRead& read) const {
   if (read.input.empty() && !value_of(read).value.is_wholly_known())
     return fmt::format(
         "an output of {} is known only after its apply, and {} uses it elsewhere than for one named input", dependency,
-        read.place.file.empty() ? "a file that pravoc cannot read possibly"
+        read.place.file.empty() ? "possibly a file with a computed path or in JSON"
                                 : fmt::format("`{}`", repository::last_name(read.place.file)));
   const auto block = unit_.blocks.find(read.label);
   const std::vector<const Outputs*> sources = sources_of(read);
@@ -158,6 +158,8 @@ std::string UnitOutputs::obstacle(const OutputRead& read) const {
                           std::ranges::any_of(mocks.fields(), [&](const auto& one) { return lacks(one.first); });
   }
   if (!is_mocked) return {};
+  if (block != unit_.blocks.end() && block->second.may_be_disabled && sources.empty())
+    return fmt::format("{} has `skip_outputs` or `enabled = false`, so its outputs are mocks", dependency);
   return fmt::format("{} gives {}, so only a mock could stand for it", dependency,
                      read.path.empty() ? "too few outputs" : fmt::format("no output `{}`", read.path.front()));
 }

@@ -80,9 +80,10 @@ bool UnitRun::run(llvm::function_ref<bool()> plan) {
                "Terragrunt says:\n" +
                    runtime::visible(runtime::MessageRedactor(flow_of(outputs_.secrets()), {}).shown(result.errors)));
   is_blocked_ = outputs_.has_stand_ins() && !is_planned_;
-  return refuse(fmt::format("Terragrunt has failed {} the plan{}; its messages are in the log",
-                            is_planned_ ? "after" : "before",
-                            is_blocked_ ? ", perhaps on the stand-in for an unknown output" : ""));
+  return refuse(fmt::format("Terragrunt has failed {}; its messages are in the log",
+                            is_planned_   ? "after the plan, perhaps because a preview writes no plan file for hooks"
+                            : is_blocked_ ? "before the plan, perhaps on the stand-in for an unknown output"
+                                          : "before the plan"));
 }
 
 UnitReply UnitRun::answer_output(const UnitRequest& request) {

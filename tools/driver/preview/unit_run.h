@@ -22,6 +22,7 @@ class UnitRun {
   bool run(llvm::function_ref<bool()> plan);
   // It could be planned once its dependencies are applied.
   bool is_blocked() const { return is_blocked_; }
+  bool applies_otherwise() const { return unit_->applies_otherwise; }
   // The sensitive outputs of its dependencies are not in these.
   Diagnostics without_secrets(const Diagnostics& diags) const;
 

@@ -66,7 +66,8 @@ class DirectorySearch {
       if (load::without_json_suffix(name).ends_with(".tfvars") && counts())
         out_.variable_files.push_back(join_path(directory.written, name));
       if (load::is_test_name(name) && counts()) out_.with_tests.insert(clean_path(directory.written));
-      if (name == load::kUnitFile && counts()) out_.units.push_back(clean_path(directory.written));
+      if (load::without_json_suffix(name) == load::kUnitFile && counts())
+        out_.units.push_back(clean_path(directory.written));
       if (entry.kind == load::FileKind::Regular) continue;
       has_links |= load::is_configuration_name(name);
       add_child(directory, entry);

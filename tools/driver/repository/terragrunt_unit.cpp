@@ -147,10 +147,9 @@ class UnitReader {
     Shape whole = shapes.of(tree.root);
     UnitValues values(file, Value::object(std::move(exposed)),
                       [&](const std::string& path) { return value_of_file(&path, context.directory, true); });
-    if (context.is_inherited)
-      merge_inputs({file, values, context.file == load::join_path(directory_, load::kUnitFile), merges_deeply,
-                    has_other_dependencies_},
-                   unit_);
+    const bool is_own = context.file == load::join_path(directory_, load::kUnitFile);
+    const InputsOfFile from{file, values, is_own, merges_deeply, has_other_dependencies_};
+    (context.is_inherited ? merge_inputs : add_shared_reads)(from, unit_);
     Value inputs = Value::unknown();
     for (uint32_t i = 0; i < tree.child_count(tree.root); ++i) {
       const hcl::NodeId item = tree.child(tree.root, i);
@@ -187,8 +186,7 @@ class UnitReader {
         unit_.source = source.kind() == ValueKind::String ? source.as_string() : "";
         unit_.source_place = place_of(file, tree.child(item, 0));
       }
-      if (type == "terraform" && name == "extra_arguments")
-        has_variable_files_ |= may_set_variables(file.shapes.of(item));
+      if (type == "terraform" && name == "extra_arguments") add_extra_arguments(file.shapes.of(item));
       if (type == "dependencies" && name == "paths")
         for (const Shape& path : file.shapes.of(item).in_order())
           if (const std::string target = directory_of_unit(path); !target.empty())
@@ -200,6 +198,18 @@ class UnitReader {
       if (name == "mock_outputs") dependency.mocks |= file.shapes.of(item);
       dependency.may_be_disabled |= name == "enabled" || name == "skip_outputs";
     }
+  }
+
+  void add_extra_arguments(const Shape& extra) {
+    const Shape::Texts commands = extra.at("commands").elements().texts();
+    const auto is_selection = [](const std::string& text) {
+      return text.starts_with("-replace") || text.starts_with("-destroy");
+    };
+    const bool sets_variables = may_set_variables(extra);
+    has_variable_files_ |= sets_variables;
+    unit_.applies_otherwise |=
+        std::ranges::count(commands, "apply") > 0 && std::ranges::count(commands, "plan") == 0 &&
+        (sets_variables || std::ranges::any_of(extra.at("arguments").elements().texts(), is_selection));
   }
 
   // These override the inputs.

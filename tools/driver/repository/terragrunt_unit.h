@@ -71,6 +71,7 @@ struct TerragruntUnit {
   std::vector<OutputRead> reads;
   std::vector<std::pair<std::string, UnitPlace>> required;  // the directories that it certainly depends on
   bool is_template = false;                                 // it reads the `values` of a stack
+  bool applies_otherwise = false;                           // `extra_arguments` change its apply, but not its plan
   bool is_stack = false;
   std::set<std::string> templates;  // of a stack: its local sources
 };

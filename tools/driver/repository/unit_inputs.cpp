@@ -15,13 +15,13 @@ class InputMerger {
  public:
   InputMerger(const InputsOfFile& from, TerragruntUnit& unit) : from_(from), unit_(unit) {}
 
-  void run() {
+  void run(bool with_inputs) {
     for (uint32_t i = 0; i < tree_.child_count(tree_.root); ++i) {
       const NodeId item = tree_.child(tree_.root, i);
-      if (tree_.kind(item) == NodeKind::Attribute && file_.shapes.name_of(item) == "inputs")
-        add_inputs(tree_.child(item, 1));
-      else
+      if (tree_.kind(item) != NodeKind::Attribute || file_.shapes.name_of(item) != "inputs")
         add_reads(item, {});
+      else if (with_inputs)
+        add_inputs(tree_.child(item, 1));
     }
   }
 
@@ -152,7 +152,14 @@ class InputMerger {
 
 }  // namespace
 
-void merge_inputs(const InputsOfFile& from, TerragruntUnit& unit) { InputMerger(from, unit).run(); }
+void merge_inputs(const InputsOfFile& from, TerragruntUnit& unit) { InputMerger(from, unit).run(true); }
+
+void add_shared_reads(const InputsOfFile& from, TerragruntUnit& unit) {
+  const size_t first = unit.reads.size();
+  InputMerger(from, unit).run(false);
+  // The labels are those of that file.
+  for (size_t i = first; i < unit.reads.size(); ++i) unit.reads[i].label.clear();
+}
 
 UnitPlace place_of(const TerragruntSyntax& file, NodeId node) {
   return {std::string(file.sources.name(file.tree.file)), file.tree.range(node).begin, file.tree.range(node).end};

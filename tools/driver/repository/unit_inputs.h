@@ -16,6 +16,8 @@ struct InputsOfFile {
 
 // Call it for the included files first.
 void merge_inputs(const InputsOfFile& from, TerragruntUnit& unit);
+// For a file that is not merged. The unit may take any of its blocks, as with `generate = local.shared.generate`.
+void add_shared_reads(const InputsOfFile& from, TerragruntUnit& unit);
 
 UnitPlace place_of(const TerragruntSyntax& file, hcl::NodeId node);
 

@@ -195,7 +195,7 @@ bool Run::open() {
         .emit({}, diag::NothingToRun,
               "no configuration files found; change to the configuration directory or use -chdir (`pravoc destroy` "
               "does not need a configuration)")
-        .help("`DIR/...` selects the roots below DIR, as in `./...`");
+        .help("`DIR/...` selects the roots and Terragrunt units in and below DIR, as in `./...`");
     return false;
   }
   write_log(runtime::LogLevel::Info, "the configuration is valid; opening the state");

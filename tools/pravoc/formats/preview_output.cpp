@@ -58,7 +58,7 @@ std::string root_headline(const RootPreview& root) {
     case RootPreview::Status::Unresolved:
       return "May change, because a link is not resolved.";
     case RootPreview::Status::Blocked:
-      return "Not planned, because a root that it reads has no plan.";
+      return "Not planned, because it needs the outputs of another root.";
     case RootPreview::Status::Failed:
       break;
   }
