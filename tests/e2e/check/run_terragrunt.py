@@ -80,7 +80,7 @@ def units(top):
                                       STAGE + 'locals {\n  zone = "a"\n}\n'))})
     expect_equal("several units, and a copied file", codes(repository), [])
     repository = estate(top, "", {MODULE: STAGE + USE, "live/prod/cache/more.tf": USE.replace("name", "more")})
-    expect_equal("a copied file uses the source", codes(repository), ["warning possibly-generated"])
+    expect_equal("a copied file uses the source", codes(repository), [])
 
 
 def unknown_text(top):

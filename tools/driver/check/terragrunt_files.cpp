@@ -70,13 +70,13 @@ void TerragruntFiles::add_unit(const std::string& directory) {
   incomplete_ |= unit.unreadable || unit.opaque;
   for (const auto& [label, file] : unit.generated) add_file(file);
   // The unit's own files are copied over its source, so each of the two may use what the other declares.
-  if (directory == added_.directory) {
-    incomplete_ |= unit.has_source && !unit.modules.contains(directory);
-    return;
-  }
-  for (const std::string& name : load::list_directory(directory).primary)
-    if (const std::string path = load::join_path(directory, name); load::file_kind(path) == load::FileKind::Regular)
-      add_file({name, load::read_file(path).text, false, {}});
+  const bool is_own = directory == added_.directory;
+  incomplete_ |= is_own && unit.has_source && !unit.modules.contains(directory);
+  const std::string other = is_own ? repository::module_of_unit(directory) : directory;
+  if (other.empty() || other == added_.directory) return;
+  for (const std::string& name : load::list_directory(other).primary)
+    if (const std::string path = load::join_path(other, name); load::file_kind(path) == load::FileKind::Regular)
+      add_file({name, load::read_file(path).text, is_own, {}});
 }
 
 void TerragruntFiles::add_file(const repository::GeneratedFile& file) {
