@@ -101,6 +101,11 @@ class Check(Units):
         self.assertEqual(len(self.json("affected", "-all", "-json")["roots"]), 2)
         self.says("check ./...", "not checked: 1 of 2")
 
+    def test_init_does_not_pretend_to_move_a_state(self):
+        self.codes("{}")
+        self.says("init -migrate-state", "terragrunt backend migrate", cwd="live/a", code=1)
+        self.says("init -reconfigure", "`terragrunt run -- init`", cwd="live/a")
+
     def test_no_deployment_of_units_reports_success(self):
         self.codes('{ tier = "small" }')
         self.commit()

@@ -148,6 +148,15 @@ class Preview(RunnableUnits):
         self.edit("live/app/terragrunt.hcl", '["apply"]', '["apply", "plan"]')
         self.pravoc("plan", "-detailed-exitcode", "./...")
 
+    def test_advice_is_for_a_unit(self):
+        self.pair("1")
+        self.apply_all()
+        self.commit()
+        self.git("mv", "live/app", "live/moved")
+        self.says("plan -strict -since=HEAD ./...", "[root-renamed]", "terragrunt backend migrate", code=1)
+        self.edit("live/moved/terragrunt.hcl", "a = 1", "")
+        self.says("plan ./...", "set it in the `inputs`", code=1)
+
     def test_safeguards_apply(self):
         self.pair("dependency.network.outputs.id")
         self.edit("modules/app/main.tf", "{ input = var.a }",

@@ -65,6 +65,15 @@ std::string_view advice_to_reader(const Diagnostic& d, bool has_unknown_inputs) 
   return "";
 }
 
+// In place of advice that only fits other roots.
+std::string_view advice_to_unit(const Diagnostic& d) {
+  if (d.kind == diag::MissingVariable.kind) return "set it in the `inputs` of the unit";
+  if (d.kind == diag::RootRenamed.kind)
+    return "keep the former `key` in `remote_state`, or run `terragrunt backend migrate OLD NEW` while both "
+           "directories exist; if the objects are meant to be new, add this unit and delete that one separately";
+  return "";
+}
+
 void add_sorted(std::vector<std::string>& list, const std::string& text) {
   if (std::ranges::count(list, text) == 0) list.insert(std::ranges::lower_bound(list, text), text);
 }
@@ -264,6 +273,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       auto added = diags.add(d);
       if (const std::string_view advice = advice_to_reader(d, has_unknown_inputs_); !advice.empty())
         added.help(std::string(advice));
+      else if (const std::string_view other = advice_to_unit(d); unit_ && !other.empty())
+        added.help(std::string(other));
       else if (diag::reports_loss(diagnostic_id(d.kind)) && d.kind != diag::ModuleKeyChanged.kind)
         added.help(d.help +
                    "; with several roots, list that address in `allow_destroy` of the `plan` block in the root's "

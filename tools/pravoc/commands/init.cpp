@@ -13,12 +13,14 @@
 #include "runtime/plugins.h"
 #include "runtime/provider/plugin.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/language.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/cue_packages.h"
 #include "tools/driver/install/module_install.h"
 #include "tools/driver/install/provider_install.h"
 #include "tools/driver/install/requirements.h"
+#include "tools/driver/repository/terragrunt_unit.h"
 #include "tools/driver/run/state_dialect.h"
 #include "tools/driver/run/tofu_guard.h"
 #include "tools/driver/state/init_backend.h"
@@ -165,8 +167,11 @@ void report_success(const driver::Compilation& compilation, bool faults, bool pr
   const Dialect product = stands_in_for();
   const std::string_view name = product == Dialect::NotChosen ? "pravoc" : dialect_title(product);
   const auto is_empty = [](const Diagnostic& diagnostic) { return diagnostic.kind == diag::NoConfiguration.kind; };
-  if (std::ranges::any_of(compilation.diags.all(), is_empty))
+  if (std::ranges::any_of(compilation.diags.all(), is_empty)) {
+    if (!json && repository::is_terragrunt_directory("."))
+      print_note("this is a Terragrunt unit; `terragrunt run -- init` initializes it");
     return ui.step("output_init_empty_message", fmt::format("{} initialized in an empty directory!", name));
+  }
   const std::string directory = directory_operand(session);
   std::string advice = fmt::format("Run `pravoc check{}` to check the configuration, or `{}` to preview changes.",
                                    directory, plan_command(session));
@@ -272,6 +277,9 @@ void run_init(InitOptions options, Session& session) {
   InstallUi ui(session, options.json ? InstallWording::Json : InstallWording::Text);
   session.exit_code = kError;
   if (std::string fault = fault_of(options); !fault.empty()) return ui.usage_error(fault);
+  // It would report success, and the next apply would start from an empty state.
+  if (options.migrate && repository::is_terragrunt_directory(".") && !driver::has_sources("."))
+    return ui.usage_error("this is a Terragrunt unit; move its state with `terragrunt backend migrate OLD NEW`");
   const InterruptWatch interrupts;
   if (options.roots.empty()) return initialize(options, interrupts, session, ui);
   install::SharedDownloads shared;

@@ -25,7 +25,7 @@ namespace {
 // lacks, so a failure only warns.
 void fetch_source(const std::atomic<int>& interrupts, InstallUi& ui, bool upgrades, std::set<std::string>& fetched) {
   const auto source = repository::fetched_source(load::real_path(".").value_or("/"));
-  if (!source) return ui.say("- left to Terragrunt");
+  if (!source) return ui.say("- left to Terragrunt (`terragrunt run -- init`)");
   const std::string place = source->folder + '/' + source->key;
   if (!fetched.insert(place).second || (!upgrades && std::filesystem::exists(place)))
     return ui.say("- its source is fetched");
