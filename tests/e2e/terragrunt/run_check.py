@@ -45,6 +45,9 @@ class Check(Units):
                          'contents = "variable \\"colour\\" {}"')
         self.assertEqual(self.codes('{ tier = "small", colour = 1 }', generate), [])
 
+    def test_a_repeated_input(self):
+        self.assertEqual(self.codes('{ tier = "huge", tier = "small" }'), ["repeated-key"])
+
     def test_a_missing_unit(self):
         inputs = '{ tier = "small" }'
         self.assertEqual(self.codes(inputs, dependency("b")), ["missing-unit"])
