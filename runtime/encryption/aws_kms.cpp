@@ -1,4 +1,5 @@
 // Data keys of AWS KMS. The envelope holds the key as KMS has encrypted it.
+#include "runtime/backend/kinds/sign_in_settings.h"
 #include "runtime/cloud/aws/session.h"
 #include "runtime/encryption/key_provider.h"
 #include "runtime/support/json_fields.h"

@@ -6,6 +6,7 @@
 
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
+#include "runtime/backend/kinds/sign_in_settings.h"
 #include "runtime/cloud/azure/cloud.h"
 #include "runtime/cloud/azure/identity.h"
 #include "runtime/cloud/oauth/jwt.h"

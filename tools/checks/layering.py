@@ -33,10 +33,10 @@ FOLDERS = """
     frontend/cue frontend/settings
     passes/analysis passes/fold passes/unknowns passes/order passes/marks passes/trace passes/leaks passes/lint passes
     runtime/support runtime/redact runtime/provider runtime/provider/grpc runtime/provider/protocol
-    runtime/state runtime/state/cue runtime/plan runtime/backend runtime/backend/local runtime/backend/memory
+    runtime/backend/kinds runtime/state runtime/state/cue runtime/plan runtime/backend runtime/backend/local runtime/backend/memory
     runtime/cloud/oauth runtime/cloud/aws runtime/cloud/*
     runtime/encryption runtime/backend/remote runtime/backend/*
-    runtime/install runtime/backend/hosted runtime/backend/kinds runtime/interp runtime/ssh runtime/provisioners
+    runtime/install runtime/backend/hosted runtime/backend/clients runtime/interp runtime/ssh runtime/provisioners
     runtime/builtin/sdk runtime/builtin/common runtime/builtin/terraform runtime/builtin/* runtime/builtin runtime/show
     runtime/preflight runtime/mocks
     runtime/exec/core runtime/exec/providers runtime/exec/conditions runtime/exec/ephemeral runtime/exec/preflight

@@ -3,16 +3,12 @@
 #include <fmt/format.h>
 
 #include "runtime/backend/azurerm/state_blob.h"
+#include "runtime/backend/kinds/state_names.h"
 #include "runtime/support/visible.h"
 
-namespace pravo::remote {
+namespace pravo::remote::azurerm {
 
-namespace azurerm {
 namespace {
-
-std::string blob_of(const std::string& key, const std::string& workspace) {
-  return workspace == "default" ? key : key + "env:" + workspace;
-}
 
 class ContainerBackend final : public Backend {
  public:
@@ -44,12 +40,7 @@ class ContainerBackend final : public Backend {
   const bool snapshots_;
 };
 
-StateName name_state(const KnownSettings& settings, const std::string& workspace) {
-  const std::string cloud = plain_server(settings.text("metadata_host", settings.text("environment", "")));
-  return {"azurerm", cloud == "public" ? "" : cloud,
-          settings.text("storage_account_name") + '/' + settings.text("container_name"),
-          blob_of(settings.text("key"), workspace)};
-}
+}  // namespace
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   for (const char* name : {"storage_account_name", "container_name", "key"})
@@ -66,25 +57,4 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   return std::shared_ptr<Backend>(std::make_shared<ContainerBackend>(std::move(account.value), settings));
 }
 
-}  // namespace
-}  // namespace azurerm
-
-const BackendKind& azurerm_backend() {
-  static const BackendKind kind{
-      "azurerm",
-      azure::with_sign_in_settings({{.name = "access_key", .secret = true},
-                                    {"container_name"},
-                                    {"endpoint"},  // deprecated; it has no effect in Terraform or OpenTofu either
-                                    {"key"},
-                                    {"lookup_blob_endpoint", Type::boolean()},
-                                    {"resource_group_name"},
-                                    {.name = "sas_token", .secret = true},
-                                    {"snapshot", Type::boolean()},
-                                    {"storage_account_name"},
-                                    {.name = "timeout_seconds", .type = Type::number(), .only_opentofu = true},
-                                    {"use_azuread_auth", Type::boolean()}}),
-      &azurerm::configure, &azurerm::name_state};
-  return kind;
-}
-
-}  // namespace pravo::remote
+}  // namespace pravo::remote::azurerm

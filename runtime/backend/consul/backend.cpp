@@ -4,17 +4,12 @@
 
 #include "runtime/backend/consul/agent.h"
 #include "runtime/backend/consul/client.h"
+#include "runtime/backend/kinds/state_names.h"
 #include "runtime/support/visible.h"
 
-namespace pravo::remote {
-
-namespace consul {
+namespace pravo::remote::consul {
 
 namespace {
-
-std::string path_of_workspace(const std::string& path, const std::string& workspace) {
-  return workspace == "default" ? path : path + "-env:" + workspace;
-}
 
 class ConsulBackend final : public Backend {
  public:
@@ -47,11 +42,7 @@ class ConsulBackend final : public Backend {
   const std::string scope_;
 };
 
-StateName name_state(const KnownSettings& settings, const std::string& workspace) {
-  const std::string datacenter = settings.text("datacenter", "");
-  return {"consul", plain_server(settings.text("address")) + (datacenter.empty() ? "" : "?dc=" + datacenter), "",
-          path_of_workspace(settings.text("path"), workspace)};
-}
+}  // namespace
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   StateOptions options{settings.text("path"), "", settings.flag("gzip"), settings.flag("lock", {}, true)};
@@ -66,26 +57,4 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   return std::shared_ptr<Backend>(std::make_shared<ConsulBackend>(agent.value, std::move(options)));
 }
 
-}  // namespace
-
-}  // namespace consul
-
-const BackendKind& consul_backend() {
-  static const BackendKind kind{"consul",
-                                {{"access_token", Type::string(), true},
-                                 {"address"},
-                                 {"ca_file"},
-                                 {"cert_file"},
-                                 {"datacenter"},
-                                 {"gzip", Type::boolean()},
-                                 {"http_auth", Type::string(), true},
-                                 {"key_file"},
-                                 {"lock", Type::boolean()},
-                                 {"path"},
-                                 {"scheme"}},
-                                consul::configure,
-                                consul::name_state};
-  return kind;
-}
-
-}  // namespace pravo::remote
+}  // namespace pravo::remote::consul

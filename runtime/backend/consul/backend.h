@@ -3,8 +3,8 @@
 
 #include "runtime/backend/remote/client.h"
 
-namespace pravo::remote {
+namespace pravo::remote::consul {
 
-const BackendKind& consul_backend();
+Outcome<std::shared_ptr<Backend>> configure(const Settings& settings);
 
-}  // namespace pravo::remote
+}  // namespace pravo::remote::consul

@@ -8,11 +8,11 @@
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
 #include "runtime/backend/gcs/state_object.h"
+#include "runtime/backend/kinds/state_names.h"
 #include "runtime/support/url.h"
 
-namespace pravo::remote {
+namespace pravo::remote::gcs {
 
-namespace gcs {
 namespace {
 
 class BucketBackend final : public Backend {
@@ -41,14 +41,6 @@ class BucketBackend final : public Backend {
 
 Failure invalid(const std::string& argument, std::string_view why) {
   return {Failure::Kind::Permanent, '`' + argument + "` " + std::string(why), argument};
-}
-
-// Terraform joins prefix and name as paths, so `/a//b/.` is `a/b/`.
-std::string normal_prefix(std::string_view prefix) {
-  std::string out = std::filesystem::path(trim(prefix, "/")).lexically_normal().string();
-  if (out.empty() || out == ".") return {};
-  if (!out.ends_with('/')) out += '/';
-  return out;
 }
 
 Outcome<BucketAddress> address_of(std::string bucket, std::string_view endpoint) {
@@ -89,24 +81,6 @@ google::CredentialOptions credential_options(const Settings& settings, const std
   return options;
 }
 
-StateName name_state(const KnownSettings& settings, const std::string& workspace) {
-  std::string prefix = normal_prefix(settings.text_or_default("prefix", ""));
-  // An unknown prefix may be empty, and then has no slash.
-  if (prefix == std::string{kAnyText, '/'}) prefix.pop_back();
-  return {"gcs", plain_server(settings.text("storage_custom_endpoint", settings.text("universe_domain", ""))),
-          settings.text("bucket"), prefix.append(workspace).append(kStateSuffix)};
-}
-
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
-  Outcome<std::shared_ptr<Bucket>> bucket =
-      open_bucket(settings, "https://www.googleapis.com/auth/devstorage.read_write");
-  if (bucket.failure) return *bucket.failure;
-  Outcome<Keys> keys = keys_of(settings);
-  if (keys.failure) return *keys.failure;
-  return std::shared_ptr<Backend>(std::make_shared<BucketBackend>(
-      std::move(bucket.value), normal_prefix(settings.text("prefix")), std::move(keys.value)));
-}
-
 }  // namespace
 
 Outcome<std::shared_ptr<Bucket>> open_bucket(const Settings& settings, const std::string& scope) {
@@ -133,23 +107,14 @@ Outcome<std::shared_ptr<Bucket>> open_bucket(const Settings& settings, const std
       settings.environment());
 }
 
-}  // namespace gcs
-
-const BackendKind& gcs_backend() {
-  static const BackendKind kind{"gcs",
-                                {{.name = "access_token", .secret = true},
-                                 {"bucket"},
-                                 {.name = "credentials", .secret = true},
-                                 {.name = "encryption_key", .secret = true},
-                                 {"impersonate_service_account"},
-                                 {"impersonate_service_account_delegates", Type::list(Type::string())},
-                                 {"kms_encryption_key"},
-                                 {"prefix"},
-                                 {"storage_custom_endpoint"},
-                                 {.name = "universe_domain", .only_opentofu = true}},
-                                &gcs::configure,
-                                &gcs::name_state};
-  return kind;
+Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
+  Outcome<std::shared_ptr<Bucket>> bucket =
+      open_bucket(settings, "https://www.googleapis.com/auth/devstorage.read_write");
+  if (bucket.failure) return *bucket.failure;
+  Outcome<Keys> keys = keys_of(settings);
+  if (keys.failure) return *keys.failure;
+  return std::shared_ptr<Backend>(std::make_shared<BucketBackend>(
+      std::move(bucket.value), normal_prefix(settings.text("prefix")), std::move(keys.value)));
 }
 
-}  // namespace pravo::remote
+}  // namespace pravo::remote::gcs

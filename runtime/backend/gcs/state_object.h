@@ -6,10 +6,9 @@
 #include <string_view>
 
 #include "runtime/backend/gcs/bucket.h"
+#include "runtime/backend/kinds/state_names.h"
 
 namespace pravo::remote::gcs {
-
-inline constexpr std::string_view kStateSuffix = ".tfstate";
 
 // `stem` is the name of both objects without the suffix.
 std::unique_ptr<Client> open_state_object(Bucket& bucket, const std::string& stem, Keys keys);

@@ -3,13 +3,12 @@
 #include <algorithm>
 
 #include "runtime/backend/hosted/organization.h"
+#include "runtime/backend/kinds/state_names.h"
 #include "runtime/support/url.h"
 
 namespace pravo::remote {
 
 namespace {
-
-constexpr const char* kUsualHost = "app.terraform.io";
 
 Failure invalid_hosted_setting(const char* argument, std::string_view why) {
   return {Failure::Kind::Permanent, std::string("`").append(argument).append("` ").append(why), argument};
@@ -24,6 +23,8 @@ Outcome<std::shared_ptr<Backend>> open_organization(const Settings& settings, co
       std::make_shared<hosted::Organization>(host.empty() ? kUsualHost : install::comparable_host(host),
                                              settings.text("token"), std::move(selection), settings.environment()));
 }
+
+}  // namespace
 
 Outcome<std::shared_ptr<Backend>> configure_cloud(const Settings& settings) {
   const Settings workspaces = settings.nested("workspaces");
@@ -52,44 +53,6 @@ Outcome<std::shared_ptr<Backend>> configure_remote(const Settings& settings) {
   if (selection.name.empty() == selection.prefix.empty())
     return invalid_hosted_setting("workspaces", "must have either `name` or `prefix`");
   return open_organization(settings, settings.text("hostname"), std::move(selection));
-}
-
-// Both blocks reach the same workspaces. None of these is called `default`.
-StateName name_hosted_state(const KnownSettings& settings, const std::string& prefix, const std::string& workspace) {
-  const hosted::Selection selection{
-      .organization = settings.text("organization"), .name = settings.text("workspaces.name", ""), .prefix = prefix};
-  const bool is_chosen = workspace != "default" && is_exact(workspace) && is_exact(prefix);
-  return {"remote", plain_server(settings.text("hostname", kUsualHost)), selection.organization,
-          selection.hosted_name(is_chosen ? workspace : std::string{kAnyText})};
-}
-
-StateName name_cloud_state(const KnownSettings& settings, const std::string& workspace) {
-  return name_hosted_state(settings, "", workspace);
-}
-
-StateName name_remote_state(const KnownSettings& settings, const std::string& workspace) {
-  return name_hosted_state(settings, settings.text("workspaces.prefix"), workspace);
-}
-
-std::vector<Setting> hosted_settings(Type workspaces) {
-  return {{"hostname"}, {"organization"}, {.name = "token", .secret = true}, {"workspaces", std::move(workspaces)}};
-}
-
-}  // namespace
-
-const BackendKind& cloud_backend() {
-  static const BackendKind kind{
-      "cloud",
-      hosted_settings(Type::object({{"name", Type::string()}, {"project", Type::string()}, {"tags", Type::dynamic()}})),
-      &configure_cloud, &name_cloud_state};
-  return kind;
-}
-
-const BackendKind& remote_backend() {
-  static const BackendKind kind{"remote",
-                                hosted_settings(Type::object({{"name", Type::string()}, {"prefix", Type::string()}})),
-                                &configure_remote, &name_remote_state};
-  return kind;
 }
 
 }  // namespace pravo::remote

@@ -5,7 +5,7 @@
 
 namespace pravo::remote {
 
-const BackendKind& cloud_backend();
-const BackendKind& remote_backend();
+Outcome<std::shared_ptr<Backend>> configure_cloud(const Settings& settings);
+Outcome<std::shared_ptr<Backend>> configure_remote(const Settings& settings);
 
 }  // namespace pravo::remote

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "runtime/backend/hosted/state_client.h"
+#include "runtime/backend/kinds/state_names.h"
 #include "runtime/cloud/oauth/token.h"
 #include "runtime/support/visible.h"
 
@@ -58,8 +59,7 @@ std::string Organization::only_workspace() const {
 }
 
 std::string Selection::hosted_name(const std::string& workspace) const {
-  if (!name.empty()) return name;
-  return workspace.starts_with(prefix) ? workspace : prefix + workspace;
+  return hosted_workspace(name, prefix, workspace);
 }
 
 std::string Organization::full_name(const std::string& workspace) const {

@@ -12,9 +12,7 @@
 #include "runtime/support/http.h"
 #include "runtime/support/url.h"
 
-namespace pravo::remote {
-
-namespace http {
+namespace pravo::remote::http {
 
 namespace {
 
@@ -119,17 +117,7 @@ class SettingsReader {
   Status failure_;
 };
 
-StateName name_state(const KnownSettings& settings, const std::string& /*workspace*/) {
-  const std::string address = settings.text("address");
-  const auto [url, query] = llvm::StringRef(address).split('#').first.split('?');
-  // An unknown host may reach into the path.
-  const size_t path = url.contains("://") ? url.find_first_of(std::string{'/', kAnyText}, url.find("://") + 3) : 0;
-  StateName name{"http", plain_server(url.take_front(path)), "", url.substr(path).trim('/').str()};
-  if (name.key.starts_with(std::string{kAnyText, '/'})) name.key.erase(1, 1);
-  // A query may select the state or hold a token. Like another server, another query proves nothing.
-  if (!query.empty()) name.server += '?' + (is_exact(query) ? runtime::sha256_hex(query) : std::string{kAnyText});
-  return name;
-}
+}  // namespace
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   SettingsReader reader(settings);
@@ -143,32 +131,4 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   return backend;
 }
 
-}  // namespace
-
-}  // namespace http
-
-const BackendKind& http_backend() {
-  // An address may hold a login or a token.
-  static const BackendKind kind{"http",
-                                {{"address", Type::string(), true},
-                                 {"client_ca_certificate_pem"},
-                                 {"client_certificate_pem"},
-                                 {"client_private_key_pem", Type::string(), true},
-                                 {"headers", Type::map(Type::string()), true, true},
-                                 {"lock_address", Type::string(), true},
-                                 {"lock_method"},
-                                 {"password", Type::string(), true},
-                                 {"retry_max", Type::number()},
-                                 {"retry_wait_max", Type::number()},
-                                 {"retry_wait_min", Type::number()},
-                                 {"skip_cert_verification", Type::boolean()},
-                                 {"unlock_address", Type::string(), true},
-                                 {"unlock_method"},
-                                 {"update_method"},
-                                 {"username"}},
-                                http::configure,
-                                http::name_state};
-  return kind;
-}
-
-}  // namespace pravo::remote
+}  // namespace pravo::remote::http

@@ -1,13 +1,21 @@
-// The remote backends that pravoc has.
+// The remote backends that pravoc has: their settings, and the names of their states. runtime/backend/clients opens
+// them.
 #pragma once
 
-#include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
-#include "runtime/backend/remote/client.h"
+#include "runtime/backend/kinds/state_name.h"
+#include "runtime/support/settings.h"
 
 namespace pravo::remote {
+
+struct BackendKind {
+  std::string_view name;
+  std::vector<Setting> settings;  // all that Terraform 1.15 has, since its checksum of a block covers them
+  NameState name_state;
+};
 
 // Null for `local`, and for one that pravoc does not have.
 const BackendKind* find_backend_kind(std::string_view name);
@@ -17,9 +25,5 @@ std::string backend_names();
 // BackendKind::name_state. `check` and `affected` also meet the backends that pravoc does not have.
 StateName name_remote_backend_state(const std::string& type, const KnownSettings& settings,
                                     const std::string& workspace);
-
-// conform_settings(), then BackendKind::configure.
-Outcome<std::shared_ptr<Backend>> configure_backend(const BackendKind& kind, const Value& given,
-                                                    const Environment& environment);
 
 }  // namespace pravo::remote

@@ -1,26 +1,14 @@
-// Connection strings, read as the PostgreSQL driver of Terraform reads them. libpq's own parser quotes the string in
-// its errors, and refuses the server settings that this driver passes on.
+// The parameters of a connection: those of its string, and the defaults of the environment.
 #pragma once
 
-#include <map>
-#include <string>
 #include <string_view>
 
 #include "ir/base/environment.h"
-#include "runtime/support/outcome.h"
+#include "runtime/backend/kinds/pg_connection_string.h"
 
 namespace pravo::remote::pg {
 
-// By libpq's keywords. Any other name is a setting of the server.
-using Parameters = std::map<std::string, std::string>;
-
-// `text` is a URL or a list of `keyword=value`. Adds the defaults. A failure quotes nothing of it.
+// written_parameters(), with the defaults.
 Outcome<Parameters> parse_connection_string(std::string_view text, const Environment& environment);
-
-// "host:port/database".
-std::string database_name(const Parameters& parameters);
-
-// For StateName::server. What the string leaves to the environment is unknown.
-std::string server_of_connection_string(std::string_view text);
 
 }  // namespace pravo::remote::pg

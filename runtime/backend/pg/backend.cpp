@@ -4,17 +4,13 @@
 
 #include <fmt/format.h>
 
+#include "runtime/backend/kinds/state_names.h"
 #include "runtime/backend/pg/client.h"
 #include "runtime/support/visible.h"
 
-namespace pravo::remote {
-
-namespace pg {
+namespace pravo::remote::pg {
 
 namespace {
-
-constexpr const char* kUsualSchema = "terraform_remote_state";
-constexpr const char* kUsualTable = "states";
 
 class PgBackend final : public Backend {
  public:
@@ -55,11 +51,7 @@ class PgBackend final : public Backend {
   std::unique_ptr<Connection> idle_;
 };
 
-StateName name_state(const KnownSettings& settings, const std::string& workspace) {
-  return {"pg", server_of_connection_string(settings.text("conn_str")), "",
-          fmt::format("{}.{}/{}", settings.text_or_default("schema_name", kUsualSchema, "PG_SCHEMA_NAME"),
-                      settings.text("table_name", kUsualTable), workspace)};
-}
+}  // namespace
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   Outcome<Parameters> parameters =
@@ -84,22 +76,4 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   return std::shared_ptr<Backend>(std::make_shared<PgBackend>(std::move(parameters.value), std::move(tables)));
 }
 
-}  // namespace
-
-}  // namespace pg
-
-const BackendKind& pg_backend() {
-  static const BackendKind kind{"pg",
-                                {{"conn_str", Type::string(), true},
-                                 {"index_name", Type::string(), false, true},
-                                 {"schema_name"},
-                                 {"skip_index_creation", Type::boolean()},
-                                 {"skip_schema_creation", Type::boolean()},
-                                 {"skip_table_creation", Type::boolean()},
-                                 {"table_name", Type::string(), false, true}},
-                                pg::configure,
-                                pg::name_state};
-  return kind;
-}
-
-}  // namespace pravo::remote
+}  // namespace pravo::remote::pg

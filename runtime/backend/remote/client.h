@@ -10,7 +10,6 @@
 
 #include "runtime/backend/backend.h"
 #include "runtime/backend/remote/side_store.h"
-#include "runtime/backend/remote/state_name.h"
 #include "runtime/support/retry.h"
 #include "runtime/support/settings.h"
 
@@ -78,14 +77,6 @@ class Backend {
   // Makes no request. The backend outlives the client.
   virtual std::unique_ptr<Client> open(const std::string& workspace) = 0;
   virtual RetryPolicy retry_policy() const { return {}; }
-};
-
-struct BackendKind {
-  std::string_view name;
-  std::vector<Setting> settings;  // all that Terraform 1.15 has, since its checksum of a block covers them
-  // Checks the settings. It makes no request, runs no program and loads no library.
-  Outcome<std::shared_ptr<Backend>> (*configure)(const Settings& settings);
-  NameState name_state;
 };
 
 }  // namespace pravo::remote

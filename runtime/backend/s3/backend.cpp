@@ -4,16 +4,14 @@
 
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
+#include "runtime/backend/kinds/state_names.h"
 #include "runtime/backend/s3/client.h"
 #include "runtime/cloud/aws/replies.h"
 #include "runtime/support/digest.h"
 
-namespace pravo::remote {
+namespace pravo::remote::s3 {
 
-namespace s3 {
 namespace {
-
-constexpr const char* kUsualPrefix = "env:";
 
 class BucketBackend final : public Backend {
  public:
@@ -96,12 +94,7 @@ Outcome<Layout> configured_layout(const Settings& settings) {
   return layout;
 }
 
-StateName name_state(const KnownSettings& settings, const std::string& workspace) {
-  const Layout layout{std::string(trim(settings.text("key"), "/")),
-                      settings.find("workspace_key_prefix").value_or(kUsualPrefix)};
-  return {"s3", plain_server(settings.text("endpoints.s3", settings.text("endpoint", ""))), settings.text("bucket"),
-          layout.object_of(workspace)};
-}
+}  // namespace
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   Outcome<BucketOptions> bucket = bucket_options(settings);
@@ -117,45 +110,4 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
       std::make_shared<BucketBackend>(std::move(session.value), std::move(bucket.value), std::move(options)));
 }
 
-std::vector<Setting> all_settings() {
-  const Type flag = Type::boolean();
-  const Type texts = Type::set(Type::string());
-  const Type tags = Type::map(Type::string());
-  const auto of_opentofu = [](std::string_view name, const Type& type) { return Setting{name, type, false, true}; };
-  std::vector<Setting> all = aws::session_settings();
-  all.insert(all.end(), {{"acl"},
-                         {"bucket"},
-                         {"dynamodb_endpoint"},
-                         {"dynamodb_table"},
-                         {"encrypt", flag},
-                         {"endpoint"},
-                         {"force_path_style", flag},
-                         {"key"},
-                         {"kms_key_id"},
-                         {"skip_s3_checksum", flag},
-                         {.name = "sse_customer_key", .secret = true},
-                         {"use_lockfile", flag},
-                         {"use_path_style", flag},
-                         {"workspace_key_prefix"},
-                         of_opentofu("assume_role_duration_seconds", Type::number()),
-                         of_opentofu("assume_role_policy", Type::string()),
-                         of_opentofu("assume_role_policy_arns", texts),
-                         of_opentofu("assume_role_tags", tags),
-                         of_opentofu("assume_role_transitive_tag_keys", texts),
-                         of_opentofu("external_id", Type::string()),
-                         of_opentofu("lock_tags", tags),
-                         of_opentofu("role_arn", Type::string()),
-                         of_opentofu("session_name", Type::string()),
-                         of_opentofu("state_tags", tags)});
-  return all;
-}
-
-}  // namespace
-}  // namespace s3
-
-const BackendKind& s3_backend() {
-  static const BackendKind kind{"s3", s3::all_settings(), s3::configure, s3::name_state};
-  return kind;
-}
-
-}  // namespace pravo::remote
+}  // namespace pravo::remote::s3

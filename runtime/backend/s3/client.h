@@ -4,9 +4,9 @@
 #include <memory>
 #include <string>
 
+#include "runtime/backend/kinds/s3_layout.h"
 #include "runtime/backend/remote/client.h"
 #include "runtime/backend/s3/bucket.h"
-#include "runtime/backend/s3/layout.h"
 
 namespace pravo::remote::s3 {
 

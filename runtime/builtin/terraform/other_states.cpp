@@ -7,7 +7,7 @@
 #include "ir/base/text_encoding.h"
 #include "ir/schema/builtin_schemas.h"
 #include "ir/value/json_codec.h"
-#include "runtime/backend/kinds/kinds.h"
+#include "runtime/backend/clients/clients.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/state/cue/file_bundle.h"
 #include "runtime/state/cue/file_names.h"

@@ -45,9 +45,6 @@ class Session {
   virtual Outcome<std::string> call(Service service, std::string_view target, std::string_view body) = 0;
 };
 
-// What open_session() reads: `region`, `access_key`, `profile`, `assume_role`, `endpoints` and so on.
-std::vector<Setting> session_settings();
-
 // Checks the settings and reads the shared configuration files. It makes no request and runs no program.
 Outcome<std::shared_ptr<Session>> open_session(const Settings& settings);
 

@@ -16,32 +16,6 @@
 
 namespace pravo::remote::azure {
 
-std::vector<Setting> with_sign_in_settings(std::vector<Setting> own) {
-  own.insert(own.end(), {{"ado_pipeline_service_connection_id"},
-                         {.name = "client_certificate", .secret = true},
-                         {.name = "client_certificate_password", .secret = true},
-                         {"client_certificate_path"},
-                         {"client_id"},
-                         {"client_id_file_path"},
-                         {.name = "client_secret", .secret = true},
-                         {"client_secret_file_path"},
-                         {"environment"},
-                         {"metadata_host"},
-                         {"msi_endpoint"},
-                         {.name = "oidc_request_token", .secret = true},
-                         {"oidc_request_url"},
-                         {.name = "oidc_token", .secret = true},
-                         {"oidc_token_file_path"},
-                         {"subscription_id"},
-                         {"tenant_id"},
-                         {"use_aks_workload_identity", Type::boolean()},
-                         {"use_cli", Type::boolean()},
-                         {"use_msi", Type::boolean()},
-                         {"use_oidc", Type::boolean()}});
-  std::ranges::sort(own, {}, &Setting::name);
-  return own;
-}
-
 Identity::Identity(Settings settings, const WebOptions& options)
     : settings_(std::move(settings)), web_(options), direct_(oauth::without_proxy(options)) {}
 

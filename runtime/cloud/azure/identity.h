@@ -9,9 +9,6 @@
 
 namespace pravo::remote::azure {
 
-// `own` with the arguments that choose the cloud and the credentials, sorted by name.
-std::vector<Setting> with_sign_in_settings(std::vector<Setting> own);
-
 // It uses the first method for which the settings are complete: a certificate, a secret, OIDC, a managed identity, the
 // `az` program. Files are read for each token, since platforms rotate them. Any thread may use it.
 class Identity {

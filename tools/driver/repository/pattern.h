@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/backend/remote/state_name.h"
+#include "runtime/backend/kinds/state_name.h"
 
 namespace pravo::repository {
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "runtime/backend/remote/state_name.h"
+#include "runtime/backend/kinds/state_name.h"
 #include "tools/driver/repository/shape.h"
 
 namespace pravo::repository {

@@ -7,7 +7,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/load.h"
-#include "runtime/backend/kinds/kinds.h"
+#include "runtime/backend/clients/clients.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"

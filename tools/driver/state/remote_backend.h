@@ -5,6 +5,7 @@
 #include <string>
 
 #include "frontend/terraform/load/backend_block.h"
+#include "runtime/backend/kinds/kinds.h"
 #include "tools/driver/state/remote_record.h"
 #include "tools/driver/state/state_place.h"
 

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "runtime/backend/kinds/kinds.h"
 #include "runtime/backend/remote/client.h"
 #include "tools/driver/compile/compile.h"
 

@@ -1,4 +1,4 @@
-#include "runtime/backend/s3/layout.h"
+#include "runtime/backend/kinds/s3_layout.h"
 
 #include <doctest/doctest.h>
 

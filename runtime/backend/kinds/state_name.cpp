@@ -1,4 +1,4 @@
-#include "runtime/backend/remote/state_name.h"
+#include "runtime/backend/kinds/state_name.h"
 
 #include <llvm/ADT/StringRef.h>
 
