@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/plan_settings.h"
 #include "frontend/settings/repository_settings.h"
 #include "frontend/settings/settings_schema.h"
 #include "frontend/terraform/load/body.h"
-#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"

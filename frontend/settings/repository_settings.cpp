@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/settings_schema.h"
 #include "frontend/terraform/load/body.h"
-#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/functions/glob.h"

@@ -27,7 +27,7 @@ MAY_SEE = {
 FOLDERS = """
     ir/base ir/diagnostics ir/value ir/cue ir/schema/index ir/schema ir/program ir/eval ir/text ir/functions
     ir/cue/library ir/cue/pending ir/ops ir/verify ir/testing
-    frontend frontend/hcl frontend/terraform/load frontend/terraform/lower frontend/terraform/query
+    frontend frontend/files frontend/hcl frontend/terraform/load frontend/terraform/lower frontend/terraform/query
     frontend/terraform/index frontend/terraform/edit frontend/terraform
     frontend/cue/syntax frontend/cue/load frontend/cue/eval frontend/cue/spec frontend/cue/gen frontend/cue/policy
     frontend/cue frontend/settings

@@ -7,7 +7,7 @@
 #include "frontend/cue/load/data_file.h"
 #include "frontend/cue/syntax/children.h"
 #include "frontend/cue/syntax/parse.h"
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/base/text_encoding.h"
 #include "ir/base/trim.h"
 #include "ir/base/unicode.h"

@@ -4,8 +4,8 @@
 #include <system_error>
 
 #include "frontend/cue/syntax/parse.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/cue_load.h"
 #include "ir/diagnostics/load.h"
 

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <set>
 
+#include "frontend/files/files.h"
 #include "frontend/hcl/char_class.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/files.h"
 
 namespace pravo::edit {
 

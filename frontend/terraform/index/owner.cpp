@@ -3,9 +3,9 @@
 #include <string_view>
 #include <utility>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/index/document.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/environment.h"
 
 namespace pravo::tfindex {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "frontend/terraform/load/thread_scope.h"
+#include "frontend/files/thread_scope.h"
 #include "ir/diagnostics/source.h"
 
 namespace pravo::load {

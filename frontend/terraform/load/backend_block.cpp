@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/body.h"
 #include "frontend/terraform/load/computed_backend.h"
-#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/parse_files.h"
 #include "ir/diagnostics/load.h"

@@ -7,14 +7,15 @@
 #include <memory>
 #include <unordered_map>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/static_inputs.h"
 #include "frontend/terraform/load/checks.h"
 #include "frontend/terraform/load/computed_backend.h"
 #include "frontend/terraform/load/computed_calls.h"
 #include "frontend/terraform/load/config.h"
 #include "frontend/terraform/load/decode.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/manifest.h"
 #include "frontend/terraform/load/module_reader.h"
 #include "frontend/terraform/load/module_tree_size.h"

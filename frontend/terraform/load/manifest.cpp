@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "ir/base/text_encoding.h"
 
 namespace pravo::load {

@@ -3,13 +3,14 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/added_files.h"
 #include "frontend/terraform/load/decode.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/encryption.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/merge.h"
 #include "frontend/terraform/load/parse_files.h"
 #include "ir/base/isolation.h"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "frontend/files/files.h"
 #include "frontend/hcl/syntax.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/diagnostics/source.h"
 

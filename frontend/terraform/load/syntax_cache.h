@@ -10,8 +10,8 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "frontend/files/thread_scope.h"
 #include "frontend/hcl/syntax.h"
-#include "frontend/terraform/load/thread_scope.h"
 #include "ir/diagnostics/diagnostics.h"
 
 namespace pravo::load {

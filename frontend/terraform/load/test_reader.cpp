@@ -1,8 +1,9 @@
 #include "frontend/terraform/load/test_reader.h"
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/decode.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/parse_files.h"
 #include "ir/diagnostics/load.h"
 

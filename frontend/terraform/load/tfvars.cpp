@@ -8,11 +8,12 @@
 #include <unordered_map>
 #include <utility>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/static_inputs.h"
 #include "frontend/terraform/load/checks.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/parse_files.h"
 #include "frontend/terraform/load/repeated_keys.h"

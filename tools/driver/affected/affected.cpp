@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "frontend/terraform/load/disk_cache.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/disk_cache.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/syntax_cache.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/affected/change_index.h"

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <system_error>
 
+#include "frontend/files/file_system.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
 #include "tools/driver/compile/language.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/terragrunt_unit.h"

@@ -9,9 +9,9 @@
 
 #include "frontend/cue/load/module.h"
 #include "frontend/cue/syntax/parse.h"
+#include "frontend/files/file_system.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
 #include "tools/driver/affected/change_index.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/syntax_shapes.h"

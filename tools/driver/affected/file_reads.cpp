@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "passes/analysis/config_walk.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/shape_functions.h"

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/settings/preflight_settings.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/compile/documents.h"
 #include "tools/driver/repository/pattern.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/functions/glob.h"
 #include "tools/driver/repository/pattern.h"
 

@@ -9,8 +9,8 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "runtime/support/process.h"
 
 namespace pravo::affected {

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "tools/driver/affected/change_index.h"
 #include "tools/driver/compile/root_description.h"
 #include "tools/driver/repository/directories.h"

@@ -10,10 +10,10 @@
 #include <llvm/ADT/StringRef.h>
 #include <nlohmann/json.hpp>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "runtime/backend/kinds/kinds.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/terragrunt_unit.h"

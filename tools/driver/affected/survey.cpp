@@ -6,8 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/affected/cue_inputs.h"

@@ -6,10 +6,10 @@
 
 #include <llvm/Support/Regex.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "tools/driver/repository/pattern.h"
 
 namespace pravo::affected {

@@ -11,7 +11,7 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/suppressible.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"

@@ -10,8 +10,8 @@
 #include <unordered_map>
 #include <utility>
 
-#include "frontend/terraform/load/disk_cache.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/disk_cache.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/syntax_cache.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/cue_load.h"

@@ -5,10 +5,10 @@
 #include <system_error>
 #include <vector>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/repeated_keys.h"
 #include "frontend/terraform/query/hard_coded_secrets.h"
 #include "ir/diagnostics/mistakes.h"

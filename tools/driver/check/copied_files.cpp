@@ -3,7 +3,7 @@
 #include <set>
 #include <string>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/module_units.h"
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/load.h"

@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/base/secret_names.h"
 #include "ir/diagnostics/index.h"
 #include "ir/diagnostics/load.h"

@@ -11,9 +11,9 @@
 #include <fmt/ranges.h>
 
 #include "frontend/cue/syntax/lexer.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/support/digest.h"
 #include "tools/driver/compile/compile.h"

@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/repository.h"
 #include "tools/driver/check/suppress.h"

@@ -2,10 +2,10 @@
 
 #include <filesystem>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
 #include "ir/base/trim.h"
 #include "ir/diagnostics/commands.h"

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <llvm/ADT/StringRef.h>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "ir/base/module_source.h"
 #include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/load.h"

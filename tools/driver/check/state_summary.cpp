@@ -4,8 +4,8 @@
 #include <set>
 #include <string_view>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "ir/program/walk.h"
 #include "tools/driver/repository/discovery.h"
 #include "tools/driver/repository/module_units.h"

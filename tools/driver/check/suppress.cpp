@@ -9,9 +9,9 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/disk_cache.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/disk_cache.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/suppressible.h"

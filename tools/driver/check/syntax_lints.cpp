@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 #include <llvm/ADT/StringRef.h>
 
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/address.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/mistakes.h"

@@ -4,10 +4,11 @@
 #include <set>
 #include <utility>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/added_files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "tools/driver/check/self_contained.h"
 #include "tools/driver/compile/work_tree.h"
 #include "tools/driver/repository/module_units.h"

@@ -4,7 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "ir/base/path.h"
 #include "ir/base/slips.h"
 #include "ir/diagnostics/mistakes.h"

@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/settings/check_settings.h"
 #include "frontend/settings/preflight_settings.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/evaluation.h"

@@ -2,11 +2,12 @@
 
 #include <re2/re2.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/backend_block.h"
 #include "frontend/terraform/load/decode.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "runtime/support/settings.h"
 #include "tools/driver/compile/choose_dialect.h"
 

@@ -6,11 +6,12 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/settings/dialect_setting.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/context.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/version.h"
 #include "ir/diagnostics/dialect.h"
 #include "runtime/install/lock_file.h"

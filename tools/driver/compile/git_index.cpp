@@ -4,8 +4,8 @@
 
 #include <llvm/Support/DataExtractor.h>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 
 namespace pravo::driver {
 

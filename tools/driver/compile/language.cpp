@@ -8,10 +8,10 @@
 
 #include "frontend/cue/frontend.h"
 #include "frontend/cue/load/package.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/frontend.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/settings_backend.h"

@@ -6,9 +6,9 @@
 
 #include <re2/re2.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/settings/preflight_settings.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "runtime/preflight/validate_rules.h"

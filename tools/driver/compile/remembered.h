@@ -7,7 +7,7 @@
 #include <mutex>
 #include <string>
 
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 
 namespace pravo::driver {
 

@@ -6,14 +6,14 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/settings/check_settings.h"
 #include "frontend/settings/plan_settings.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/settings/repository_settings.h"
 #include "frontend/terraform/load/backend_block.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/repository.h"

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/lower/standalone.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/repository.h"

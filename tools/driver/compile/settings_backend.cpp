@@ -5,11 +5,11 @@
 
 #include <llvm/ADT/StringRef.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/settings/backend_settings.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/settings/workspace_setting.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/load.h"

@@ -5,8 +5,8 @@
 
 #include "frontend/cue/frontend.h"
 #include "frontend/cue/load/package.h"
+#include "frontend/files/file_system.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/diagnostics/cue_load.h"
 

@@ -10,8 +10,8 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/index.h"

@@ -10,10 +10,10 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/disk_cache.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/format.h"
-#include "frontend/terraform/load/disk_cache.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/passes.h"
 #include "passes/lint/stored_secrets.h"

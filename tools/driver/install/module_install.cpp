@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
 #include "ir/base/module_source.h"
 #include "ir/base/path.h"

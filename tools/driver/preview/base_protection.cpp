@@ -5,7 +5,7 @@
 
 #include <llvm/ADT/STLExtras.h>
 
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/diagnostics/guards.h"
 #include "ir/program/cue_addresses.h"
 #include "passes/analysis/static_modules.h"

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
 
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/guards.h"

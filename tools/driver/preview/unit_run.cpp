@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/diagnostics/repository.h"
 #include "runtime/show/publication.h"
 #include "runtime/support/visible.h"

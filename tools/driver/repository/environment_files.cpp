@@ -6,9 +6,9 @@
 #include <llvm/ADT/StringRef.h>
 #include <re2/re2.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/path.h"
 #include "tools/driver/compile/work_tree.h"
 #include "tools/driver/compile/workspaces.h"

@@ -3,8 +3,8 @@
 #include <llvm/ADT/StringExtras.h>
 #include <re2/re2.h>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 
 namespace pravo::repository {
 

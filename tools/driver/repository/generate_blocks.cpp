@@ -6,9 +6,9 @@
 
 #include <llvm/ADT/StringExtras.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/trim.h"
 #include "tools/driver/repository/pattern.h"
 

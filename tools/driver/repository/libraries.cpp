@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "tools/driver/compile/work_tree.h"
 
 namespace pravo::repository {

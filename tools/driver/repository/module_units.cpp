@@ -9,9 +9,9 @@
 
 #include <llvm/ADT/StringRef.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
 #include "runtime/support/digest.h"
 #include "tools/driver/compile/language.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "frontend/terraform/load/disk_cache.h"
+#include "frontend/files/disk_cache.h"
 #include "ir/base/path.h"
 #include "tools/driver/compile/remembered.h"
 #include "tools/driver/compile/workspaces.h"

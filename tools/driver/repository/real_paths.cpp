@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <system_error>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 
 namespace pravo::driver {
 

@@ -1,7 +1,7 @@
 #include "tools/driver/repository/roles.h"
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "tools/driver/compile/settings_backend.h"
 
 namespace pravo::repository {

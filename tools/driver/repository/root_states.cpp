@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/literal.h"
 #include "runtime/backend/kinds/kinds.h"
 #include "tools/driver/compile/backend_scan.h"

@@ -1,8 +1,8 @@
 #include "tools/driver/repository/syntax_shapes.h"
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "tools/driver/repository/shape_functions.h"
 
 namespace pravo::repository {

@@ -5,10 +5,10 @@
 #include <map>
 #include <utility>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
 #include "tools/driver/compile/remembered.h"
 #include "tools/driver/compile/work_tree.h"

@@ -6,7 +6,8 @@
 #include <string_view>
 #include <system_error>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/real_paths.h"
 

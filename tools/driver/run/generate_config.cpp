@@ -5,7 +5,8 @@
 
 #include <re2/re2.h>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/show/generated_config.h"

@@ -4,8 +4,8 @@
 
 #include <llvm/ADT/SmallVector.h>
 #include <llvm/ADT/StringRef.h>
+#include "frontend/files/files.h"
 #include "frontend/settings/preflight_settings.h"
-#include "frontend/terraform/load/files.h"
 #include "runtime/plan/secret_flow.h"
 #include "runtime/preflight/subject.h"
 #include "runtime/support/digest.h"

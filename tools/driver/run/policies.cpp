@@ -10,7 +10,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "frontend/cue/policy/marker.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/plan/staging/endangered_objects.h"

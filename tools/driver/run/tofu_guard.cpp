@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/visible.h"

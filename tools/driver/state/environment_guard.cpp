@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/program/target.h"

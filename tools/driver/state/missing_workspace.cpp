@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/remote.h"

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/repository.h"
 #include "tools/driver/compile/selected_environment.h"

@@ -4,8 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "frontend/files/files.h"
+#include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/testing.h"

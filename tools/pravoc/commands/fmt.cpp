@@ -10,9 +10,9 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "frontend/files/files.h"
 #include "frontend/hcl/format.h"
 #include "frontend/hcl/redact.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/compile/root_description.h"

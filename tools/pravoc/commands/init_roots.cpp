@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/repository.h"
 #include "runtime/install/modules.h"

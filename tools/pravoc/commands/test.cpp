@@ -3,7 +3,7 @@
 #include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/file_io.h"

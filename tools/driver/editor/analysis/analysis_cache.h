@@ -4,8 +4,8 @@
 #include <string>
 #include <unordered_map>
 
+#include "frontend/files/thread_scope.h"
 #include "frontend/terraform/load/syntax_cache.h"
-#include "frontend/terraform/load/thread_scope.h"
 #include "tools/driver/compile/documents.h"
 
 namespace pravo::driver {

@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/compile/compile.h"
 

@@ -4,9 +4,9 @@
 #include <optional>
 #include <utility>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
 #include "ir/diagnostics/lower.h"
 #include "tools/driver/compile/follow_ups.h"

@@ -4,8 +4,8 @@
 
 #include <llvm/Support/BuryPointer.h>
 
+#include "frontend/files/file_system.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
 #include "ir/base/isolation.h"
 #include "tools/driver/check/common_causes.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"

@@ -5,12 +5,12 @@
 #include <system_error>
 #include <utility>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/index/owner.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/module_reader.h"
 #include "ir/base/module_source.h"
 #include "tools/driver/check/check_root.h"

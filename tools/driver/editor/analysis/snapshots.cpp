@@ -6,8 +6,8 @@
 #include <llvm/ADT/Hashing.h>
 #include <llvm/Support/FileSystem.h>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "tools/driver/check/check_root.h"
 #include "tools/driver/check/unfinished_code.h"
 #include "tools/driver/check/value_check.h"

@@ -9,11 +9,11 @@
 #include <fmt/format.h>
 #include <llvm/Support/BuryPointer.h>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/index/document.h"
 #include "frontend/terraform/index/owner.h"
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/fixes.h"
 #include "tools/driver/check/unique_findings.h"

@@ -12,6 +12,7 @@
 
 #include <llvm/ADT/STLFunctionalExtras.h>
 
+#include "frontend/terraform/load/directory_files.h"
 #include "ir/base/isolation.h"
 #include "tools/driver/check/finding.h"
 #include "tools/driver/editor/analysis/pace.h"

@@ -5,7 +5,7 @@
 
 #include "frontend/cue/frontend.h"
 #include "frontend/cue/syntax/children.h"
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/diagnostics/cue_load.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/compile/assumed_schemas.h"

@@ -10,7 +10,7 @@
 
 #include "frontend/cue/gen/schema_writer.h"
 #include "frontend/cue/syntax/lexer.h"
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/program/cue_addresses.h"
 #include "tools/driver/compile/documents.h"
 #include "tools/driver/editor/cue/cue_objects.h"

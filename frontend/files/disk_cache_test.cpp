@@ -1,4 +1,4 @@
-#include "frontend/terraform/load/disk_cache.h"
+#include "frontend/files/disk_cache.h"
 
 #include <cerrno>
 #include <filesystem>

@@ -8,7 +8,7 @@
 #include <system_error>
 #include <vector>
 
-#include "frontend/terraform/load/thread_scope.h"
+#include "frontend/files/thread_scope.h"
 
 namespace llvm::vfs {
 class FileSystem;

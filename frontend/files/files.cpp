@@ -1,4 +1,4 @@
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 
 #include <algorithm>
 #include <atomic>
@@ -11,8 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 #include "ir/base/isolation.h"
 #include "ir/base/side_by_side.h"
 
@@ -48,45 +47,6 @@ class FileDescriptor {
   int fd_;
 };
 
-// Hidden files, and what editors leave behind.
-bool is_ignored(std::string_view name) {
-  return name.starts_with('.') || name.ends_with('~') || (name.starts_with('#') && name.ends_with('#'));
-}
-
-// `name` without `suffix` if it ends so and is longer.
-bool strip(std::string_view& name, std::string_view suffix) {
-  if (name.size() <= suffix.size() || !name.ends_with(suffix)) return false;
-  name.remove_suffix(suffix.size());
-  return true;
-}
-
-// Whether it is one that is listed.
-bool sort_into(DirectoryFiles& files, std::string_view name) {
-  // Terraform reads these also when they are hidden, and `.auto.tfvars` is a common name.
-  if (name.ends_with(".auto.tfvars") || name.ends_with(".auto.tfvars.json")) {
-    files.tfvars.emplace_back(name);
-    return true;
-  }
-  if (is_ignored(name)) return false;
-  std::string_view stem = name;
-  if (strip(stem, ".tf") || strip(stem, ".tf.json")) {
-    (is_override_name(name) ? files.overrides : files.primary).emplace_back(name);
-  } else if (strip(stem, ".tofu") || strip(stem, ".tofu.json")) {
-    files.tofu.emplace_back(name);
-  } else if (strip(stem, ".tftest.hcl") || strip(stem, ".tftest.json")) {
-    files.tests.emplace_back(name);
-  } else if (strip(stem, ".tfquery.hcl") || strip(stem, ".tfquery.json")) {
-    files.queries.emplace_back(name);
-  } else if (strip(stem, ".tofutest.hcl") || strip(stem, ".tofutest.json")) {
-    files.tofu_tests.emplace_back(name);
-  } else if (strip(stem, ".tfmock.hcl") || strip(stem, ".tfmock.json")) {
-    files.mocks.emplace_back(name);
-  } else {
-    return false;
-  }
-  return true;
-}
-
 }  // namespace
 
 std::string system_error(int error) {
@@ -95,31 +55,6 @@ std::string system_error(int error) {
     text[0] = static_cast<char>(text[0] - 'A' + 'a');
   return text;
 }
-
-DirectoryFiles list_directory(const std::string& path) {
-  DirectoryFiles files;
-  std::error_code error;
-  for (const DirectoryEntry& entry : directory_entries(path, error)) {
-    if (entry.kind == FileKind::Directory) continue;
-    if (sort_into(files, entry.name) && entry.kind != FileKind::Regular) files.all_regular = false;
-  }
-  if (error) files.error = system_error(error.value());
-  for (auto* list : {&files.primary, &files.overrides, &files.tofu, &files.tests, &files.tofu_tests, &files.mocks,
-                     &files.tfvars, &files.queries})
-    std::sort(list->begin(), list->end());
-  return files;
-}
-
-void use_tofu_files(DirectoryFiles& files) {
-  auto put = [](std::vector<std::string>& list, const std::string& name) {
-    std::erase(list, replaced_name(name));
-    list.insert(std::ranges::lower_bound(list, name), name);
-  };
-  for (const std::string& name : files.tofu) put(is_override_name(name) ? files.overrides : files.primary, name);
-  for (const std::string& name : files.tofu_tests) put(files.tests, name);
-}
-
-bool ignores_tofu_files(const Environment& environment) { return environment.get("PRAVO_IGNORE_TOFU_FILES") == "1"; }
 
 FileText read_file(const std::string& path) {
   if (std::optional<std::string> text = read_scoped_file(path)) return {std::move(*text), {}};

@@ -7,8 +7,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/thread_scope.h"
+#include "frontend/files/file_system.h"
+#include "frontend/files/thread_scope.h"
 
 namespace pravo::load {
 

@@ -1,4 +1,4 @@
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 
 #include <filesystem>
 #include <random>

@@ -1,4 +1,4 @@
-#include "frontend/terraform/load/file_system.h"
+#include "frontend/files/file_system.h"
 
 #include <cerrno>
 #include <cstdlib>
@@ -14,7 +14,7 @@
 #include <llvm/Support/Path.h>
 #include <llvm/Support/VirtualFileSystem.h>
 
-#include "frontend/terraform/load/disk_cache.h"
+#include "frontend/files/disk_cache.h"
 #include "ir/base/isolation.h"
 
 namespace pravo::load {

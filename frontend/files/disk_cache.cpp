@@ -1,11 +1,11 @@
-#include "frontend/terraform/load/disk_cache.h"
+#include "frontend/files/disk_cache.h"
 
 #include <string_view>
 #include <utility>
 
 #include <sys/stat.h>
 
-#include "frontend/terraform/load/files.h"
+#include "frontend/files/files.h"
 
 namespace pravo::load {
 
