@@ -14,8 +14,8 @@
 #include "runtime/exec/core/run_context.h"
 #include "runtime/install/hash.h"
 #include "runtime/install/installed.h"
-#include "runtime/install/opentofu.h"
-#include "runtime/provider/reattach.h"
+#include "runtime/install/lock/opentofu.h"
+#include "runtime/provider/plugin/reattach.h"
 #include "runtime/provider/schema_cache.h"
 
 namespace pravo::runtime {
@@ -172,27 +172,10 @@ class KeptSchemas : public SchemaSource {
   std::map<std::string, std::optional<ProviderSchema>, std::less<>> schemas_;
 };
 
-class LiveSchemas : public SchemaSource {
- public:
-  explicit LiveSchemas(provider::Registry& providers) : providers_(providers) {}
-
-  const ProviderSchema* find(std::string_view address) override {
-    provider::Provider* found = providers_.unconfigured(address);
-    return found == nullptr || provider::has_errors(provider::load(*found)) ? nullptr : &found->schema();
-  }
-
- private:
-  provider::Registry& providers_;
-};
-
 }  // namespace
 
 std::unique_ptr<SchemaSource> kept_schemas(std::string directory, const Environment& environment, Dialect dialect) {
   return std::make_unique<KeptSchemas>(std::move(directory), environment, dialect);
-}
-
-std::unique_ptr<SchemaSource> live_schemas(provider::Registry& providers) {
-  return std::make_unique<LiveSchemas>(providers);
 }
 
 }  // namespace pravo::runtime

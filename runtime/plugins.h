@@ -8,7 +8,7 @@
 
 #include "ir/base/dialect.h"
 #include "ir/schema/schema.h"
-#include "runtime/provider/plugin.h"
+#include "runtime/provider/plugin/plugin.h"
 
 namespace pravo::runtime {
 
@@ -39,8 +39,5 @@ bool defer_schemas(const provider::PluginOptions& plugin);
 // started; of any other that never ran nothing is known.
 std::unique_ptr<SchemaSource> kept_schemas(std::string directory, const Environment& environment,
                                            Dialect dialect = Dialect::NotChosen);
-
-// The schemas of a registry's providers. One whose schemas are not kept is started for them.
-std::unique_ptr<SchemaSource> live_schemas(provider::Registry& providers);
 
 }  // namespace pravo::runtime

@@ -16,7 +16,6 @@
 #include "runtime/builtin/own_providers.h"
 #include "runtime/builtin/pravo/remote_outputs.h"
 #include "runtime/builtin/terraform/provider.h"
-#include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/apply/built_files.h"
 #include "runtime/exec/apply/contents_check.h"
@@ -30,6 +29,7 @@
 #include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/exec/plan/staging/pending_replacements.h"
 #include "runtime/exec/plan/staging/staging.h"
+#include "runtime/plan/state_credentials.h"
 #include "runtime/plan/verify.h"
 #include "runtime/plugins.h"
 #include "runtime/support/digest.h"
@@ -86,21 +86,6 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
   return registry;
 }
 
-std::string digest_sources(std::vector<std::pair<std::string, std::string_view>> files) {
-  std::sort(files.begin(), files.end());
-  Sha256 hash;
-  auto add = [&](std::string_view text) {
-    // The length in front keeps two files from being taken for others with the same bytes.
-    hash.add(std::to_string(text.size()) + ':');
-    hash.add(text);
-  };
-  for (const auto& [name, text] : files) {
-    add(name);
-    add(text);
-  }
-  return hash.finish_hex();
-}
-
 namespace {
 
 // What the configuration uses and this version cannot do yet, one message for each place.
@@ -115,7 +100,7 @@ void refuse_unsupported(const StaticModules& modules, provider::Registry& provid
       if (first) diags.emit(range, diag::ProviderMissing, address);
       return false;
     }
-    const provider::Messages& messages = provider::load(*providers.unconfigured(address));
+    const provider::Messages& messages = providers.unconfigured(address)->load_schemas();
     for (const provider::Message& message : messages)
       if (first && message.severity == Severity::Error)
         diags.emit(range, diag::ProviderError, message.summary, message.detail);
@@ -146,23 +131,6 @@ ProviderAddresses needed_providers(const Program& program, const ProviderAddress
 }
 
 }  // namespace
-
-ProviderAddresses provider_addresses(const Program& program) {
-  ProviderAddresses out;
-  for (const auto& body : program.bodies)
-    for (const ResourceInfo& info : body->resources)
-      if (out.find(info.provider_address) == out.end()) out.insert(info.provider_address);
-  return out;
-}
-
-void load_schemas(const ProviderAddresses& addresses, provider::Registry& providers) {
-  std::vector<std::thread> threads;
-  for (const std::string& address : addresses) {
-    provider::Provider* provider = providers.unconfigured(address);
-    if (provider != nullptr && !provider->immediate()) threads.emplace_back([provider] { provider->schema(); });
-  }
-  for (std::thread& thread : threads) thread.join();
-}
 
 namespace {
 

@@ -5,13 +5,13 @@
 #include <atomic>
 #include <functional>
 #include <memory>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "runtime/backend/state_writer.h"
 #include "runtime/exec/core/run_context.h"
+#include "runtime/exec/providers/provider_schemas.h"
 #include "runtime/state/registry_schemas.h"
 #include "runtime/support/cipher.h"
 
@@ -43,12 +43,6 @@ inline provider::Registry make_registry(const RunContext& context) {
                                             context.program.dialect});
 }
 
-using ProviderAddresses = std::set<std::string, std::less<>>;
-// Of the providers that a program's resources need.
-ProviderAddresses provider_addresses(const Program& program);
-// Makes the schemas of these providers available, side by side where that takes time.
-void load_schemas(const ProviderAddresses& addresses, provider::Registry& providers);
-
 struct PlanResult {
   bool ok = false;  // no errors were reported
   bool interrupted = false;
@@ -68,8 +62,5 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
 // ephemeral ones given.
 bool check_apply(const RunContext& context, const provider::Registry& providers, const Plan& plan, const State& current,
                  std::vector<RootVariable>& variables, Diagnostics& diags);
-
-// SHA-256, in hex, of a configuration's files: their names relative to the root module and their texts, in any order.
-std::string digest_sources(std::vector<std::pair<std::string, std::string_view>> files);
 
 }  // namespace pravo::runtime

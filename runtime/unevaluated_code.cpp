@@ -5,7 +5,7 @@
 
 #include "ir/diagnostics/quirks.h"
 #include "passes/analysis/payload_files.h"
-#include "runtime/validate.h"
+#include "runtime/validate/validate.h"
 
 namespace pravo::runtime {
 

@@ -10,7 +10,7 @@
 
 namespace pravo {
 
-// Selects a row of runtime/show/notation.h.
+// Selects a row of runtime/diff/notation.h.
 enum class ValueSyntax : uint8_t { Terraform, Cue };
 
 // Parts of messages.

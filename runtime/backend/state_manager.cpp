@@ -10,8 +10,8 @@
 
 #include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/net/retry.h"
 #include "runtime/support/digest.h"
-#include "runtime/support/retry.h"
 #include "runtime/support/utc.h"
 #include "runtime/support/visible.h"
 

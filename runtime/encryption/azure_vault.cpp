@@ -11,8 +11,8 @@
 #include "runtime/cloud/azure/identity.h"
 #include "runtime/cloud/oauth/jwt.h"
 #include "runtime/encryption/key_provider.h"
+#include "runtime/net/retry.h"
 #include "runtime/support/json_view.h"
-#include "runtime/support/retry.h"
 
 namespace pravo::encryption {
 

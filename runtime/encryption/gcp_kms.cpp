@@ -4,8 +4,8 @@
 #include "ir/base/encoding.h"
 #include "runtime/cloud/google/credentials.h"
 #include "runtime/encryption/key_provider.h"
+#include "runtime/net/retry.h"
 #include "runtime/support/json_fields.h"
-#include "runtime/support/retry.h"
 
 namespace pravo::encryption {
 

@@ -41,17 +41,15 @@ std::unique_ptr<EvalError> KeyProvider::fault(std::string_view what) const {
 }
 
 const KeyProviderType& key_provider_type(std::string_view name) {
-  static constexpr KeyProviderType kTypes[] = {
-      {"pbkdf2", pbkdf2_settings,
-       [](KeyProvider::Identity identity, const remote::Settings& settings) {
-         return make_pbkdf2(std::move(identity), settings, nullptr);
-       },
-       ""},
-      {"external", external_settings, make_external, "the program run by"},
-      {"aws_kms", aws_kms_settings, make_aws_kms, "the AWS endpoints of"},
-      {"gcp_kms", gcp_kms_settings, make_gcp_kms, "the Google endpoints of"},
-      {"azure_vault", azure_vault_settings, make_azure_vault, "the Azure endpoints of"},
-      {"openbao", openbao_settings, make_openbao, "the server of"}};
+  static constexpr KeyProviderType kTypes[] = {{"pbkdf2", pbkdf2_settings,
+                                                [](KeyProvider::Identity identity, const remote::Settings& settings) {
+                                                  return make_pbkdf2(std::move(identity), settings, nullptr);
+                                                }},
+                                               {"external", external_settings, make_external},
+                                               {"aws_kms", aws_kms_settings, make_aws_kms},
+                                               {"gcp_kms", gcp_kms_settings, make_gcp_kms},
+                                               {"azure_vault", azure_vault_settings, make_azure_vault},
+                                               {"openbao", openbao_settings, make_openbao}};
   const auto* found = std::ranges::find(kTypes, name, &KeyProviderType::name);
   PRAVOC_CHECK(found != std::end(kTypes));
   return *found;

@@ -77,7 +77,6 @@ struct KeyProviderType {
   std::string_view name;
   std::vector<remote::Setting> (*settings)();
   MadeProvider (*make)(KeyProvider::Identity, const remote::Settings&);
-  std::string_view recipient;  // of its secrets, as `check -prove` says it before the address; empty: none
 };
 // Of a type that the front end has accepted.
 const KeyProviderType& key_provider_type(std::string_view name);

@@ -5,9 +5,9 @@
 #include "ir/base/trim.h"
 #include "runtime/cloud/oauth/token.h"
 #include "runtime/encryption/key_provider.h"
+#include "runtime/net/retry.h"
 #include "runtime/support/json_fields.h"
 #include "runtime/support/json_view.h"
-#include "runtime/support/retry.h"
 
 namespace pravo::encryption {
 

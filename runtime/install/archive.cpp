@@ -15,8 +15,8 @@
 
 #include "ir/base/unicode.h"
 #include "runtime/install/zip_names.h"
+#include "runtime/net/late_library.h"
 #include "runtime/support/file_io.h"
-#include "runtime/support/late_library.h"
 #include "runtime/support/utf8_locale.h"
 
 namespace pravo::install {

@@ -13,9 +13,9 @@
 #include "runtime/backend/gcs/bucket.h"
 #include "runtime/backend/s3/bucket.h"
 #include "runtime/install/bucket_source.h"
+#include "runtime/net/retry.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/parallel.h"
-#include "runtime/support/retry.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::install {

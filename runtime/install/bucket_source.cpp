@@ -9,8 +9,8 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "runtime/cloud/aws/replies.h"
-#include "runtime/support/http.h"
-#include "runtime/support/url.h"
+#include "runtime/net/http.h"
+#include "runtime/net/url.h"
 
 namespace pravo::install {
 

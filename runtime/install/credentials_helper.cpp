@@ -11,8 +11,8 @@
 #include <nlohmann/json.hpp>
 
 #include "ir/base/version.h"
+#include "runtime/net/url.h"
 #include "runtime/support/process.h"
-#include "runtime/support/url.h"
 
 namespace pravo::install {
 

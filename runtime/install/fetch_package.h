@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "runtime/install/sources.h"
-#include "runtime/support/http.h"
+#include "runtime/net/http.h"
 
 namespace pravo::install {
 

@@ -13,7 +13,7 @@
 
 #include "ir/base/check.h"
 #include "ir/base/encoding.h"
-#include "runtime/install/package.h"
+#include "runtime/install/lock/package.h"
 #include "runtime/provider/schema_cache.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"

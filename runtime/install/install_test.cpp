@@ -6,11 +6,11 @@
 #include "ir/base/module_source.h"
 #include "ir/base/url_text.h"
 #include "runtime/install/installer.h"
-#include "runtime/install/lock_file.h"
+#include "runtime/install/lock/lock_file.h"
+#include "runtime/install/lock/static_hcl.h"
 #include "runtime/install/module_fetch.h"
 #include "runtime/install/modules.h"
-#include "runtime/install/static_hcl.h"
-#include "runtime/support/http.h"
+#include "runtime/net/http.h"
 
 namespace pravo::install {
 

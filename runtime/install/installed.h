@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "runtime/install/lock_file.h"
-#include "runtime/install/package.h"
+#include "runtime/install/lock/lock_file.h"
+#include "runtime/install/lock/package.h"
 #include "runtime/install/settings.h"
 
 namespace pravo::install {

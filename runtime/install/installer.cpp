@@ -10,7 +10,7 @@
 #include "ir/diagnostics/install.h"
 #include "runtime/install/fetch_package.h"
 #include "runtime/install/hash.h"
-#include "runtime/install/opentofu.h"
+#include "runtime/install/lock/opentofu.h"
 #include "runtime/install/shared_downloads.h"
 #include "runtime/install/staging.h"
 #include "runtime/support/parallel.h"

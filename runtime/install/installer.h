@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "ir/diagnostics/diagnostics.h"
-#include "runtime/install/lock_file.h"
+#include "runtime/install/lock/lock_file.h"
+#include "runtime/install/lock/package.h"
 #include "runtime/install/observer.h"
-#include "runtime/install/package.h"
 #include "runtime/install/requirement.h"
 #include "runtime/install/sources.h"
 

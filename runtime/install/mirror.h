@@ -7,7 +7,7 @@
 #include "ir/base/version.h"
 #include "runtime/install/observer.h"
 #include "runtime/install/sources.h"
-#include "runtime/support/http.h"
+#include "runtime/net/http.h"
 
 namespace pravo::install {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "ir/base/module_source.h"
-#include "runtime/support/http.h"
+#include "runtime/net/http.h"
 
 namespace pravo::install {
 

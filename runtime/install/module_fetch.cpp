@@ -14,9 +14,9 @@
 #include "runtime/install/archive.h"
 #include "runtime/install/bucket_fetch.h"
 #include "runtime/install/module_checksum.h"
+#include "runtime/net/url.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/process.h"
-#include "runtime/support/url.h"
 
 namespace pravo::install {
 

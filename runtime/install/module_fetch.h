@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "ir/base/module_source.h"
-#include "runtime/support/http.h"
+#include "runtime/net/http.h"
 
 namespace pravo::install {
 

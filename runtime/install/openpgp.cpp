@@ -10,7 +10,7 @@
 #include <rnp/rnp_err.h>
 
 #include "runtime/install/openpgp_packets.h"
-#include "runtime/support/late_library.h"
+#include "runtime/net/late_library.h"
 
 namespace pravo::install::openpgp {
 

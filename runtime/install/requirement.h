@@ -6,7 +6,7 @@
 
 #include "ir/base/version.h"
 #include "ir/diagnostics/diagnostics.h"
-#include "runtime/install/package.h"
+#include "runtime/install/lock/package.h"
 
 namespace pravo::install {
 

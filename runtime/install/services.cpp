@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "runtime/install/json_document.h"
-#include "runtime/support/url.h"
+#include "runtime/net/url.h"
 
 namespace pravo::install {
 

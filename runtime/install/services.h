@@ -7,7 +7,7 @@
 
 #include "runtime/install/credentials_helper.h"
 #include "runtime/install/settings.h"
-#include "runtime/support/http.h"
+#include "runtime/net/http.h"
 
 namespace pravo::install {
 

@@ -12,9 +12,9 @@
 
 #include "ir/base/working_directory.h"
 #include "ir/diagnostics/install.h"
-#include "runtime/install/static_hcl.h"
+#include "runtime/install/lock/static_hcl.h"
+#include "runtime/net/url.h"
 #include "runtime/support/file_io.h"
-#include "runtime/support/url.h"
 
 namespace pravo::install {
 

@@ -12,7 +12,7 @@
 #include "ir/base/environment.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/diagnostics/source.h"
-#include "runtime/install/package.h"
+#include "runtime/install/lock/package.h"
 
 namespace pravo::install {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "ir/base/version.h"
-#include "runtime/install/package.h"
+#include "runtime/install/lock/package.h"
 #include "runtime/install/services.h"
 #include "runtime/install/settings.h"
 #include "runtime/install/signature.h"

@@ -8,8 +8,8 @@
 #include "ir/diagnostics/preflight.h"
 #include "ir/program/language_traits.h"
 #include "ir/value/quoted.h"
+#include "runtime/diff/notation.h"
 #include "runtime/preflight/policy_grammar.h"
-#include "runtime/show/notation.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::preflight {

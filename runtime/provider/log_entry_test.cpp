@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "runtime/provider/plugin_log.h"
+#include "runtime/provider/plugin/plugin_log.h"
 #include "runtime/provider/run_log.h"
 
 namespace pravo::provider {

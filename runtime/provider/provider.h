@@ -226,6 +226,13 @@ class Provider {
 
   // GetProviderSchema; of an unconfigured provider too. Stays as it is.
   virtual const ProviderSchema& schema() = 0;
+  // Makes the schemas available, for which a plugin may have to be started. Errors: the provider cannot be used.
+  virtual const Messages& load_schemas() {
+    static const Messages kNone;
+    return kNone;
+  }
+  // Discards what a plugin has printed so far, so that a later crash does not report it.
+  virtual void forget_output() {}
   virtual Capabilities capabilities() { return {}; }
   // Whether calls return at once, so that nothing is gained by making them on a thread of their own.
   virtual bool immediate() const { return false; }

@@ -11,12 +11,12 @@
 #include "ir/base/check.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
+#include "runtime/diff/diff.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/rules.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/show/change_remarks.h"
 #include "runtime/show/change_text.h"
-#include "runtime/show/diff.h"
 #include "runtime/show/invocations.h"
 #include "runtime/support/visible.h"
 

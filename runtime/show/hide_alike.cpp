@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "ir/value/with_elements.h"
-#include "runtime/show/diff.h"
-#include "runtime/show/sequence_match.h"
+#include "runtime/diff/diff.h"
+#include "runtime/diff/sequence_match.h"
 
 namespace pravo::runtime {
 

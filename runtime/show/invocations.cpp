@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "ir/value/json_shapes.h"
-#include "runtime/show/diff.h"
+#include "runtime/diff/diff.h"
 #include "runtime/state/registry_schemas.h"
 #include "runtime/support/visible.h"
 

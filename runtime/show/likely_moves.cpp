@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "ir/program/language_traits.h"
+#include "runtime/diff/notation.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_name.h"
 #include "runtime/plan/rename.h"
-#include "runtime/show/notation.h"
 
 namespace pravo::runtime {
 

@@ -5,11 +5,11 @@
 
 #include "ir/base/unicode.h"
 #include "ir/program/language_traits.h"
+#include "runtime/diff/diff.h"
 #include "runtime/plan/destroy_sequence.h"
 #include "runtime/plan/rules.h"
 #include "runtime/show/change_remarks.h"
 #include "runtime/show/change_text.h"
-#include "runtime/show/diff.h"
 #include "runtime/show/drift.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/likely_moves.h"

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "ir/base/dialect.h"
+#include "runtime/diff/text_tree.h"
 #include "runtime/show/published_plan.h"
-#include "runtime/show/text_tree.h"
 #include "runtime/state/registry_schemas.h"
 #include "runtime/state/state.h"
 #include "runtime/support/text_stream.h"

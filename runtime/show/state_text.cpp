@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
 #include "ir/program/language_traits.h"
-#include "runtime/builtin/terraform/state_credentials.h"
-#include "runtime/show/diff.h"
+#include "runtime/diff/diff.h"
+#include "runtime/plan/state_credentials.h"
 #include "runtime/show/json_parts.h"
 #include "runtime/show/show.h"
 #include "runtime/state/cue/cue_data.h"

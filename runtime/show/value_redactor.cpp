@@ -9,9 +9,9 @@
 #include "ir/value/json_codec.h"
 #include "ir/value/with_elements.h"
 #include "passes/analysis/secret_uses.h"
+#include "runtime/diff/diff.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/redact/secret_filter.h"
-#include "runtime/show/diff.h"
 #include "runtime/show/text_parts.h"
 
 namespace pravo::runtime {

@@ -4,6 +4,7 @@
 #include <openssl/md5.h>
 #include <openssl/sha.h>
 
+#include <algorithm>
 #include "ir/base/check.h"
 #include "ir/base/encoding.h"
 
@@ -59,5 +60,20 @@ std::string sha256(std::string_view text) {
 std::string Sha256::finish_hex() { return to_hex(finish()); }
 
 std::string sha256_hex(std::string_view text) { return to_hex(sha256(text)); }
+
+std::string digest_sources(std::vector<std::pair<std::string, std::string_view>> files) {
+  std::sort(files.begin(), files.end());
+  Sha256 hash;
+  auto add = [&](std::string_view text) {
+    // The length in front keeps two files from being taken for others with the same bytes.
+    hash.add(std::to_string(text.size()) + ':');
+    hash.add(text);
+  };
+  for (const auto& [name, text] : files) {
+    add(name);
+    add(text);
+  }
+  return hash.finish_hex();
+}
 
 }  // namespace pravo::runtime

@@ -4,6 +4,8 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace pravo::runtime {
 
@@ -32,5 +34,8 @@ std::string sha256_hex(std::string_view text);
 std::string sha256(std::string_view text);
 std::string md5(std::string_view text);
 std::string hmac_sha256(std::string_view key, std::string_view text);
+
+// SHA-256, in hex, of a configuration's files: their names relative to the root module and their texts, in any order.
+std::string digest_sources(std::vector<std::pair<std::string, std::string_view>> files);
 
 }  // namespace pravo::runtime

@@ -23,7 +23,7 @@
 #include "ir/value/json_codec.h"
 #include "runtime/plan/rules.h"
 #include "runtime/provider/msgpack.h"
-#include "runtime/provider/plugin.h"
+#include "runtime/provider/plugin/plugin.h"
 #include "runtime/provider/protocol/session.h"
 #include "runtime/provider/schema_cache.h"
 #include "tools/barerun/replay.h"

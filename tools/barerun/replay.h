@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "runtime/provider/plugin.h"
+#include "runtime/provider/plugin/plugin.h"
 
 namespace pravo::barerun {
 

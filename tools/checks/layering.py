@@ -32,18 +32,19 @@ FOLDERS = """
     frontend/cue/syntax frontend/cue/load frontend/cue/eval frontend/cue/spec frontend/cue/gen frontend/cue/policy
     frontend/cue frontend/settings
     passes/analysis passes/fold passes/unknowns passes/order passes/marks passes/trace passes/leaks passes/lint passes
-    runtime/support runtime/redact runtime/provider runtime/provider/grpc runtime/provider/protocol
+    runtime/support runtime/net runtime/redact runtime/provider runtime/provider/plugin runtime/provider/grpc runtime/provider/protocol
     runtime/backend/kinds runtime/state runtime/state/cue runtime/plan runtime/backend runtime/backend/local runtime/backend/memory
     runtime/cloud/oauth runtime/cloud/aws runtime/cloud/*
     runtime/encryption runtime/backend/remote runtime/backend/*
-    runtime/install runtime/backend/hosted runtime/backend/clients runtime/interp runtime/ssh runtime/provisioners
-    runtime/builtin/sdk runtime/builtin/common runtime/builtin/terraform runtime/builtin/* runtime/builtin runtime/show
-    runtime/preflight runtime/mocks
+    runtime/install/lock runtime/install runtime/backend/hosted runtime/backend/clients
+    runtime/interp runtime/ssh runtime/provisioners
+    runtime/builtin/sdk runtime/builtin/common runtime/builtin/terraform runtime/builtin/* runtime/builtin
+    runtime/diff runtime/show runtime/preflight runtime/mocks
     runtime/exec/core runtime/exec/providers runtime/exec/conditions runtime/exec/ephemeral runtime/exec/preflight
     runtime/exec/actions runtime/exec/walk
     runtime/exec/plan/parts runtime/exec/plan/* runtime/exec/plan/staging runtime/exec/plan/objects
     runtime/exec/plan/stale runtime/exec/plan runtime/exec/apply runtime/exec/guards runtime/exec/graph runtime/partial
-    runtime runtime/testing runtime/testing/providers
+    runtime/validate runtime runtime/testing runtime/testing/providers
     tools/driver/compile tools/driver/secrets tools/driver/install tools/driver/repository tools/driver/state
     tools/driver/run
     tools/driver/tftest tools/driver/compare tools/driver/review tools/driver/affected tools/driver/approval

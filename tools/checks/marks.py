@@ -4,8 +4,8 @@ import re
 
 import _sources
 
-WRITERS = ("runtime/backend/", "runtime/plan/plan_file", "runtime/plan/value_text", "runtime/show/", "runtime/state/",
-           "tools/driver/review/", "tools/driver/run/", "tools/pravoc/")
+WRITERS = ("runtime/backend/", "runtime/diff/", "runtime/plan/plan_file", "runtime/plan/value_text", "runtime/show/",
+           "runtime/state/", "tools/driver/review/", "tools/driver/run/", "tools/pravoc/")
 # These drop or ignore the ephemeral mark, which only a comparison may do. The sensitive one is dropped on purpose.
 BLIND = re.compile(r"\bwithout_(deep_)?marks\((?!MarkSet::Sensitive\))|\bunmark_with_paths\(\)(?!\.second)"
                    r"|\bencode_(json_str|msgpack)\(")

@@ -127,7 +127,7 @@ pravo_dependency(edit HEADER histedit.h PACKAGE libedit-dev LIBS edit LINK pravo
 pravo_dependency(ssh HEADER libssh/libssh.h PACKAGE libssh-dev LINK ${CMAKE_DL_LIBS})
 pravo_dependency(cli11 HEADER CLI/CLI.hpp PACKAGE libcli11-dev)
 pravo_dependency(doctest HEADER doctest/doctest.h PACKAGE doctest-dev)
-# Only their headers: the program loads them when it first needs them (runtime/support/late_library.h).
+# Only their headers: the program loads them when it first needs them (runtime/net/late_library.h).
 pravo_dependency(archive HEADER archive.h PACKAGE libarchive-dev)
 pravo_dependency(curl HEADER curl/curl.h PACKAGE libcurl4-openssl-dev)
 pravo_dependency(expat HEADER expat.h PACKAGE libexpat1-dev)

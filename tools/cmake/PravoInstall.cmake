@@ -66,7 +66,7 @@ endwhile()
 file(GLOB sdk_headers RELATIVE "${PROJECT_SOURCE_DIR}" CONFIGURE_DEPENDS runtime/builtin/sdk/*.h runtime/builtin/common/*.h)
 list(APPEND sdk_headers ${PRAVO_RELEASED_HEADERS}
   ir/functions/private_key.h ir/functions/secrets.h runtime/builtin/tls/openssl.h runtime/plan/rules.h
-  runtime/provider/serve.h runtime/support/url.h runtime/testing/providers/driver.h
+  runtime/provider/serve.h runtime/net/url.h runtime/testing/providers/driver.h
   runtime/testing/temp_directory.h)
 
 set(package "${CMAKE_INSTALL_LIBDIR}/cmake/pravo")

@@ -1,4 +1,4 @@
-# Providers written against release 0.1.0 include these headers by the paths they had then. Each path is generated as a
+# Providers written against a release include these headers by the paths they had then. Each path is generated as a
 # header that includes the current one, both in the build tree and in the installed SDK.
 set(PRAVO_RELEASED_HEADERS_DIR "${PRAVO_GENERATED_DIR}/released")
 set(PRAVO_RELEASED_HEADERS ir/functions/bytes.h)
@@ -21,7 +21,9 @@ pravo_released_headers(ir ir/schema builtin_schemas schema)
 pravo_released_headers(ir ir/value convert json_codec json_reader limits marks number quoted result type value with_elements)
 pravo_released_headers(runtime ir/program address)
 pravo_released_headers(runtime/builtin runtime/builtin/common bytes keepers)
-pravo_released_headers(runtime/install runtime/support http process)
+pravo_released_headers(runtime/install runtime/support process)
+pravo_released_headers(runtime/install runtime/net http)
+pravo_released_headers(runtime/support runtime/net http url)
 pravo_released_headers(runtime/state runtime/support file_io)
 
 file(CONFIGURE OUTPUT "${PRAVO_RELEASED_HEADERS_DIR}/ir/functions/bytes.h" CONTENT [[

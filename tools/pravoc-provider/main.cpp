@@ -11,7 +11,7 @@
 
 #include "runtime/builtin/own_providers.h"
 #include "runtime/builtin/sdk/reference.h"
-#include "runtime/install/package.h"
+#include "runtime/install/lock/package.h"
 #include "runtime/provider/serve.h"
 #include "runtime/testing/providers/providers.h"
 

@@ -24,7 +24,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/exec/core/run_context.h"
-#include "runtime/provider/reattach.h"
+#include "runtime/provider/plugin/reattach.h"
 #include "runtime/support/log.h"
 #include "tools/driver/compile/remembered.h"
 #include "tools/pravoc/commands/affected.h"

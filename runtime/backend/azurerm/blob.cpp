@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "ir/base/encoding.h"
+#include "runtime/net/xml.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
-#include "runtime/support/xml.h"
 
 namespace pravo::remote::azurerm {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/support/web.h"
+#include "runtime/net/web.h"
 
 namespace pravo::remote::consul {
 

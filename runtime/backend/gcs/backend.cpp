@@ -9,7 +9,7 @@
 #include "ir/base/trim.h"
 #include "runtime/backend/gcs/state_object.h"
 #include "runtime/backend/kinds/state_names.h"
-#include "runtime/support/url.h"
+#include "runtime/net/url.h"
 
 namespace pravo::remote::gcs {
 

@@ -8,7 +8,7 @@
 #include "runtime/cloud/oauth/reason.h"
 #include "runtime/cloud/oauth/token.h"
 #include "runtime/install/services.h"
-#include "runtime/support/url.h"
+#include "runtime/net/url.h"
 
 namespace pravo::remote::hosted {
 

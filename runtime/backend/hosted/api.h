@@ -5,8 +5,8 @@
 #include <mutex>
 #include <string>
 
+#include "runtime/net/web.h"
 #include "runtime/support/json_view.h"
-#include "runtime/support/web.h"
 
 namespace pravo::remote::hosted {
 

@@ -4,7 +4,7 @@
 
 #include "runtime/backend/hosted/organization.h"
 #include "runtime/backend/kinds/state_names.h"
-#include "runtime/support/url.h"
+#include "runtime/net/url.h"
 
 namespace pravo::remote {
 

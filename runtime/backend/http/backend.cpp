@@ -8,9 +8,9 @@
 
 #include "ir/base/encoding.h"
 #include "runtime/backend/http/client.h"
+#include "runtime/net/http.h"
+#include "runtime/net/url.h"
 #include "runtime/support/digest.h"
-#include "runtime/support/http.h"
-#include "runtime/support/url.h"
 
 namespace pravo::remote::http {
 

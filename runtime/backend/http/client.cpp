@@ -9,10 +9,10 @@
 #include "ir/base/encoding.h"
 #include "ir/value/json_codec.h"
 #include "runtime/backend/lock_info.h"
+#include "runtime/net/http.h"
+#include "runtime/net/url.h"
 #include "runtime/state/state.h"
 #include "runtime/support/digest.h"
-#include "runtime/support/http.h"
-#include "runtime/support/url.h"
 #include "runtime/support/utc.h"
 
 namespace pravo::remote::http {

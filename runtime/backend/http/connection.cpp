@@ -3,9 +3,9 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/encoding.h"
+#include "runtime/net/http.h"
+#include "runtime/net/url.h"
 #include "runtime/support/digest.h"
-#include "runtime/support/http.h"
-#include "runtime/support/url.h"
 
 namespace pravo::remote::http {
 

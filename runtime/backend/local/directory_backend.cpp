@@ -8,8 +8,8 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/local/git_ignore.h"
 #include "runtime/backend/local/local_lock.h"
-#include "runtime/state/cue/file_names.h"
 #include "runtime/state/cue/specification_state.h"
+#include "runtime/state/cue_file_names.h"
 #include "runtime/support/paths.h"
 
 namespace pravo::runtime {

@@ -10,7 +10,7 @@
 
 #include "runtime/backend/state_manager.h"
 #include "runtime/backend/state_writer.h"
-#include "runtime/state/cue/file_names.h"
+#include "runtime/state/cue_file_names.h"
 #include "runtime/testing/random_specification_state.h"
 #include "runtime/testing/temp_directory.h"
 

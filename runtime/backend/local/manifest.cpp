@@ -7,7 +7,7 @@
 
 #include "ir/base/text_encoding.h"
 #include "ir/base/trim.h"
-#include "runtime/state/cue/file_names.h"
+#include "runtime/state/cue_file_names.h"
 #include "runtime/support/digest.h"
 
 namespace pravo::runtime {

@@ -8,7 +8,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/local/state_directory.h"
 #include "runtime/state/cue/cue_data.h"
-#include "runtime/state/cue/file_names.h"
+#include "runtime/state/cue_file_names.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::runtime {

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "runtime/backend/local/state_directory.h"
-#include "runtime/state/cue/file_names.h"
+#include "runtime/state/cue_file_names.h"
 
 namespace pravo::runtime {
 

@@ -9,7 +9,7 @@
 #include <llvm/ADT/StringExtras.h>
 #include <llvm/ADT/StringRef.h>
 
-#include "runtime/support/authorities.h"
+#include "runtime/net/authorities.h"
 #include "runtime/support/file_io.h"
 
 namespace pravo::remote::pg {

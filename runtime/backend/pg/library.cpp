@@ -1,6 +1,6 @@
 #include "runtime/backend/pg/library.h"
 
-#include "runtime/support/late_library.h"
+#include "runtime/net/late_library.h"
 
 namespace pravo::remote::pg {
 

@@ -10,7 +10,7 @@
 
 #include "runtime/backend/backend.h"
 #include "runtime/backend/remote/side_store.h"
-#include "runtime/support/retry.h"
+#include "runtime/net/retry.h"
 #include "runtime/support/settings.h"
 
 namespace pravo::remote {

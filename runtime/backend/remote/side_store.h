@@ -9,7 +9,7 @@
 
 #include <llvm/ADT/STLFunctionalExtras.h>
 
-#include "runtime/support/retry.h"
+#include "runtime/net/retry.h"
 
 namespace pravo::remote {
 

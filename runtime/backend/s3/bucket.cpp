@@ -8,9 +8,9 @@
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
 #include "runtime/cloud/aws/replies.h"
+#include "runtime/net/xml.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
-#include "runtime/support/xml.h"
 
 namespace pravo::remote::s3 {
 

@@ -9,9 +9,10 @@
 #include "ir/value/json_codec.h"
 #include "runtime/backend/clients/clients.h"
 #include "runtime/plan/plan_file.h"
+#include "runtime/plan/secret_flow.h"
 #include "runtime/state/cue/file_bundle.h"
-#include "runtime/state/cue/file_names.h"
 #include "runtime/state/cue/specification_state.h"
+#include "runtime/state/cue_file_names.h"
 #include "runtime/state/legacy_outputs.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
@@ -232,6 +233,14 @@ std::optional<OtherState> OtherStates::decode(const std::string& name, std::stri
   for (const runtime::BundledFile& file : files.value_or(std::vector<runtime::BundledFile>()))
     if (file.name == runtime::kOutputsFile) out.outputs_file = file.text;
   return out;
+}
+
+std::vector<Value> StateReadingProvider::secret_outputs(const Value& arguments) const {
+  std::vector<Value> secrets;
+  if (const auto state = states_->find(arguments))
+    for (const auto& [name, output] : state->outputs)
+      if (output.sensitive || runtime::hides_declared(output.hidden)) secrets.push_back(output.value);
+  return secrets;
 }
 
 }  // namespace pravo::builtin

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "ir/base/environment.h"
-#include "runtime/provider/provider.h"
+#include "runtime/provider/state_reader.h"
 #include "runtime/state/state.h"
 #include "runtime/support/cipher.h"
 
@@ -73,12 +73,15 @@ class OtherStates {
   std::map<std::string, std::shared_future<std::shared_ptr<const OtherState>>> fetches_;
 };
 
-// A provider whose data source reads other states. It is immediate() but for the reads of remote ones.
-class StateReadingProvider : public provider::Provider {
+class StateReadingProvider : public provider::StateReader {
  public:
   explicit StateReadingProvider(std::shared_ptr<OtherStates> states) : states_(std::move(states)) {}
 
   OtherStates& states() const { return *states_; }
+
+  bool is_remote(const Value& arguments) const override { return is_remote_location(arguments); }
+  std::vector<Value> secret_outputs(const Value& arguments) const override;
+  void expire_states() override { states_->expire(); }
 
  private:
   std::shared_ptr<OtherStates> states_;

@@ -122,15 +122,6 @@ TunnelSettings read_tunnel_settings(const Value& config, provider::Messages& mes
   return TunnelReader(config, messages).read();
 }
 
-Value tunnel_secrets(const Value& marked_config, const Value& result) {
-  std::vector<Value> parts{marked_config};
-  if (const Value* forwards = result.is_compound() ? result.find("tcp_to_remote") : nullptr;
-      forwards != nullptr && forwards->is_compound())
-    for (const Value& forward : forwards->elements())
-      if (forward.is_compound()) parts.push_back(forward.find("local")->with_marks(MarkSet::Ephemeral));
-  return Value::tuple(std::move(parts));
-}
-
 provider::Message tunnel_error(std::string_view argument, std::string summary, std::string help) {
   provider::Message message{Severity::Error, std::move(summary), std::move(help), {PathStep::attribute(Str(argument))}};
   message.own_summary = message.own_detail = true;

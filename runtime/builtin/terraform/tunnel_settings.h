@@ -24,10 +24,6 @@ struct TunnelSettings {
 // An unknown value is no error, but leaves the result incomplete.
 TunnelSettings read_tunnel_settings(const Value& config, provider::Messages& messages);
 
-// What messages must not show: the marked parts of the configuration, and the local addresses of the result. The names
-// of the forwards stay readable.
-Value tunnel_secrets(const Value& marked_config, const Value& result);
-
 // A message that quotes no argument, and so needs no redaction.
 provider::Message tunnel_error(std::string_view argument, std::string summary, std::string help = {});
 

@@ -10,7 +10,7 @@
 #include "runtime/builtin/common/bytes.h"
 #include "runtime/builtin/tls/subjects.h"
 #include "runtime/builtin/tls/tls.h"
-#include "runtime/support/http.h"
+#include "runtime/net/http.h"
 
 namespace pravo::builtin {
 

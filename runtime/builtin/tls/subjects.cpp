@@ -10,7 +10,7 @@
 #include "ir/base/unicode.h"
 #include "runtime/builtin/common/bytes.h"
 #include "runtime/builtin/tls/tls.h"
-#include "runtime/support/url.h"
+#include "runtime/net/url.h"
 
 namespace pravo::builtin {
 

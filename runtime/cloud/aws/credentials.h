@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "runtime/support/credential_cache.h"
+#include "runtime/net/credential_cache.h"
 
 namespace pravo::remote::aws {
 

@@ -7,7 +7,7 @@
 #include <llvm/ADT/StringExtras.h>
 
 #include "runtime/cloud/aws/replies.h"
-#include "runtime/support/url.h"
+#include "runtime/net/url.h"
 
 namespace pravo::remote::aws {
 

@@ -6,7 +6,7 @@
 #include "ir/base/trim.h"
 #include "runtime/cloud/aws/endpoints.h"
 #include "runtime/cloud/aws/replies.h"
-#include "runtime/support/url.h"
+#include "runtime/net/url.h"
 
 namespace pravo::remote::aws {
 

@@ -6,8 +6,8 @@
 #include <llvm/ADT/StringExtras.h>
 
 #include "ir/base/trim.h"
+#include "runtime/net/xml.h"
 #include "runtime/support/json_view.h"
-#include "runtime/support/xml.h"
 
 namespace pravo::remote::aws {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "runtime/support/web.h"
+#include "runtime/net/web.h"
 
 namespace pravo::remote::aws {
 

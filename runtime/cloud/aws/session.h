@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/support/retry.h"
+#include "runtime/net/retry.h"
+#include "runtime/net/web.h"
 #include "runtime/support/settings.h"
-#include "runtime/support/web.h"
 
 namespace pravo::remote::aws {
 

@@ -4,9 +4,9 @@
 
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
+#include "runtime/net/web.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/utc.h"
-#include "runtime/support/web.h"
 
 namespace pravo::remote::aws {
 

@@ -5,8 +5,8 @@
 #include "ir/base/duration.h"
 #include "ir/base/trim.h"
 #include "runtime/cloud/aws/replies.h"
+#include "runtime/net/xml.h"
 #include "runtime/support/visible.h"
-#include "runtime/support/xml.h"
 
 namespace pravo::remote::aws {
 

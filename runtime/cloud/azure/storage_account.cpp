@@ -8,8 +8,8 @@
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
 #include "runtime/cloud/azure/shared_key.h"
+#include "runtime/net/url.h"
 #include "runtime/support/json_view.h"
-#include "runtime/support/url.h"
 
 namespace pravo::remote::azure {
 

@@ -8,9 +8,9 @@
 #include "runtime/cloud/aws/metadata.h"
 #include "runtime/cloud/aws/sigv4.h"
 #include "runtime/cloud/oauth/token.h"
+#include "runtime/net/url.h"
 #include "runtime/support/json_fields.h"
 #include "runtime/support/process.h"
-#include "runtime/support/url.h"
 
 namespace pravo::remote::google {
 

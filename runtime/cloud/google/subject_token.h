@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "runtime/net/web.h"
 #include "runtime/support/json_view.h"
-#include "runtime/support/web.h"
 
 namespace pravo::remote::google {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "runtime/support/web.h"
+#include "runtime/net/web.h"
 
 namespace pravo::remote::oauth {
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/support/credential_cache.h"
-#include "runtime/support/web.h"
+#include "runtime/net/credential_cache.h"
+#include "runtime/net/web.h"
 
 namespace pravo::remote::oauth {
 

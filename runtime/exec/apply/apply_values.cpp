@@ -4,9 +4,9 @@
 
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
-#include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/plan/object_parts.h"
+#include "runtime/plan/state_credentials.h"
 #include "runtime/plan/stored_numbers.h"
 
 namespace pravo::runtime {

@@ -4,7 +4,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
-#include "runtime/exec/actions/action_invoker.h"
+#include "runtime/exec/apply/action_invoker.h"
 #include "runtime/exec/apply/apply_provisioners.h"
 #include "runtime/exec/apply/declared_objects.h"
 #include "runtime/exec/apply/stage_gates.h"

@@ -12,10 +12,10 @@
 #include "ir/program/assertions.h"
 #include "ir/value/json_codec.h"
 #include "runtime/builtin/terraform/other_states.h"
-#include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/selected_outputs.h"
 #include "runtime/exec/walk/walk.h"
+#include "runtime/plan/state_credentials.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::runtime {

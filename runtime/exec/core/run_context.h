@@ -23,6 +23,7 @@
 #include "runtime/provider/run_log.h"
 #include "runtime/state/apply_records.h"
 #include "runtime/state/recorded_tag.h"
+#include "runtime/support/digest.h"
 
 namespace pravo::passes {
 struct SecretSources;

@@ -10,7 +10,6 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/language_traits.h"
 #include "ir/schema/builtin_schemas.h"
-#include "runtime/builtin/terraform/tunnel_settings.h"
 #include "runtime/exec/conditions/conditions.h"
 #include "runtime/mocks/test_doubles.h"
 #include "runtime/plan/object_parts.h"
@@ -18,6 +17,17 @@
 namespace pravo::runtime {
 
 namespace {
+
+// What messages about a tunnel must not show: the marked parts of the configuration, and the local addresses of the
+// result. The names of the forwards stay readable.
+Value tunnel_secrets(const Value& marked_config, const Value& result) {
+  std::vector<Value> parts{marked_config};
+  if (const Value* forwards = result.is_compound() ? result.find("tcp_to_remote") : nullptr;
+      forwards != nullptr && forwards->is_compound())
+    for (const Value& forward : forwards->elements())
+      if (forward.is_compound()) parts.push_back(forward.find("local")->with_marks(MarkSet::Ephemeral));
+  return Value::tuple(std::move(parts));
+}
 
 // Unlike OpenTofu, Terraform takes no sensitivity from the schema of an ephemeral resource. The value is hidden either
 // way, but the state records the mark on a write-only argument, and each program plans an update if it disagrees.
@@ -373,8 +383,8 @@ void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& co
   if (!output.result.is_null())
     value = with_schema_marks(type.block, with_sensitive_of(output.result, config)).with_marks(MarkSet::Ephemeral);
   const Value told = with_private_marks(type.block, config);
-  opening->secret = r.provider_address == kBuiltinProvider ? builtin::tunnel_secrets(told, output.result)
-                                                           : without_open_parts(value, told);
+  opening->secret =
+      r.provider_address == kBuiltinProvider ? tunnel_secrets(told, output.result) : without_open_parts(value, told);
   value = as_referenced(with_.context.program, value, config);
   with_.reporter.secrets().add(opening->secret);
   with_.reporter.secrets().add_notes(output.private_data);

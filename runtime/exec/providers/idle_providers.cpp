@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "runtime/provider/plugin.h"
-
 namespace pravo::runtime {
 
 std::shared_ptr<provider::Provider> IdleProviders::take() {
@@ -13,7 +11,7 @@ std::shared_ptr<provider::Provider> IdleProviders::take() {
   std::shared_ptr<provider::Provider> instance = std::move(instances_.back());
   instances_.pop_back();
   // The report of a crash quotes that output, and a walk can redact only its own secrets.
-  provider::forget_output(*instance);
+  instance->forget_output();
   return instance;
 }
 

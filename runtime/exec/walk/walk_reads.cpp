@@ -1,11 +1,10 @@
 // How a walk reads data sources, and what is special about those that read other states.
 #include <utility>
 
-#include "runtime/builtin/terraform/other_states.h"
-#include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/plan/object_parts.h"
-#include "runtime/plan/secret_flow.h"
+#include "runtime/plan/state_credentials.h"
+#include "runtime/provider/state_reader.h"
 
 namespace pravo::runtime {
 
@@ -19,17 +18,15 @@ void Walk::call_reading(provider::Provider& provider, std::string_view type, std
 
 void Walk::call_read(provider::Provider& provider, const DataInput& input, size_t changes, std::function<bool()> work,
                      std::function<void()> finish) {
-  if (const auto* reader = dynamic_cast<const builtin::StateReadingProvider*>(&provider)) {
+  if (auto* reader = dynamic_cast<provider::StateReader*>(&provider)) {
     // A change that the read waited for may have written that state.
-    if (std::exchange(changes_at_last_read_, changes) != changes) reader->states().expire();
+    if (std::exchange(changes_at_last_read_, changes) != changes) reader->expire_states();
     // Progress and the log come before a plan traces these secrets.
     finish = [this, reader, config = input.config, then = std::move(finish)] {
-      if (const auto state = reader->states().find(config))
-        for (const auto& [name, output] : state->outputs)
-          if (output.sensitive || hides_declared(output.hidden)) reporter_.add_unmarked(output.value);
+      for (const Value& secret : reader->secret_outputs(config)) reporter_.add_unmarked(secret);
       then();
     };
-    if (builtin::is_remote_location(input.config)) return scheduler_.offload(std::move(work), std::move(finish));
+    if (reader->is_remote(input.config)) return scheduler_.offload(std::move(work), std::move(finish));
   }
   call_reading(provider, "data." + std::string(input.type), std::move(work), std::move(finish));
 }

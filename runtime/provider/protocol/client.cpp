@@ -4,7 +4,7 @@
 
 #include "ir/value/json_codec.h"
 #include "runtime/provider/msgpack.h"
-#include "runtime/provider/plugin.h"
+#include "runtime/provider/plugin/plugin.h"
 #include "runtime/provider/protocol/convert.h"
 #include "runtime/provider/protocol/session.h"
 #include "runtime/provider/terraform_version.h"
@@ -42,7 +42,7 @@ class Client : public Provider {
  public:
   explicit Client(std::shared_ptr<Plugin> plugin) : plugin_(std::move(plugin)) {}
 
-  const Messages& load() { return plugin_->load(); }
+  const Messages& load_schemas() override { return plugin_->load(); }
   bool has_objects() const override { return plugin_->options().has_objects; }
   const ProviderSchema& schema() override {
     static const ProviderSchema kNone;
@@ -74,7 +74,7 @@ class Client : public Provider {
     std::lock_guard lock(mutex_);
     return session_ != nullptr && session_->broken();
   }
-  void forget_output() {
+  void forget_output() override {
     std::lock_guard lock(mutex_);
     if (session_ != nullptr) session_->forget_output();
   }
@@ -520,16 +520,6 @@ class Client : public Provider {
 };
 
 }  // namespace
-
-const Messages& load(Provider& provider) {
-  static const Messages kNone;
-  auto* client = dynamic_cast<Client*>(&provider);
-  return client == nullptr ? kNone : client->load();
-}
-
-void forget_output(Provider& provider) {
-  if (auto* client = dynamic_cast<Client*>(&provider)) client->forget_output();
-}
 
 std::unique_ptr<Provider> make_plugin_client(std::shared_ptr<Plugin> plugin) {
   return std::make_unique<Client>(std::move(plugin));

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <tfplugin6.pb.h>
 
-#include "runtime/provider/plugin.h"
+#include "runtime/provider/plugin/plugin.h"
 #include "runtime/provider/protocol/convert.h"
 #include "runtime/provider/protocol/session.h"
 #include "runtime/provider/schema_cache.h"

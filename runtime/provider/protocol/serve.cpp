@@ -14,7 +14,7 @@
 #include <fmt/format.h>
 #include <plugin.pb.h>
 
-#include "runtime/provider/certificate.h"
+#include "runtime/provider/plugin/certificate.h"
 #include "runtime/provider/protocol/methods.h"
 #include "runtime/provider/server.h"
 

@@ -8,7 +8,7 @@
 #include <plugin.pb.h>
 #include <unistd.h>
 
-#include "runtime/provider/certificate.h"
+#include "runtime/provider/plugin/certificate.h"
 #include "runtime/support/activity.h"
 
 namespace pravo::provider {

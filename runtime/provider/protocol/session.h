@@ -11,8 +11,8 @@
 #include <thread>
 
 #include "runtime/provider/connection.h"
-#include "runtime/provider/plugin.h"
-#include "runtime/provider/process.h"
+#include "runtime/provider/plugin/plugin.h"
+#include "runtime/provider/plugin/process.h"
 #include "runtime/provider/protocol/methods.h"
 
 namespace pravo::provider {

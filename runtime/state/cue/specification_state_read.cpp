@@ -11,9 +11,9 @@
 #include "runtime/state/cue/check_names.h"
 #include "runtime/state/cue/cue_data.h"
 #include "runtime/state/cue/file_bundle.h"
-#include "runtime/state/cue/file_names.h"
 #include "runtime/state/cue/records.h"
 #include "runtime/state/cue/specification_state.h"
+#include "runtime/state/cue_file_names.h"
 #include "runtime/support/json_fields.h"
 #include "runtime/support/visible.h"
 

@@ -5,7 +5,7 @@
 #include <doctest/doctest.h>
 
 #include "runtime/state/cue/cue_data.h"
-#include "runtime/state/cue/file_names.h"
+#include "runtime/state/cue_file_names.h"
 #include "runtime/testing/random_specification_state.h"
 
 namespace pravo::runtime {

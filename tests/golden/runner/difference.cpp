@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "runtime/show/sequence_match.h"
+#include "runtime/diff/sequence_match.h"
 #include "tests/golden/runner/test_file.h"
 
 namespace pravo::testing {

@@ -4,9 +4,9 @@
 #include <map>
 
 #include "ir/program/address_syntax.h"
+#include "runtime/diff/diff.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/redact/secret_filter.h"
-#include "runtime/show/diff.h"
 #include "runtime/show/invocations.h"
 #include "tools/driver/run/stored_drift.h"
 

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "passes/analysis/sources.h"
+#include "runtime/diff/diff.h"
 #include "runtime/exec/apply/built_files.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/guards/read_objects.h"
-#include "runtime/show/diff.h"
 #include "runtime/show/published_plan.h"
 #include "runtime/support/json_members.h"
 #include "tools/driver/approval/value_outline.h"

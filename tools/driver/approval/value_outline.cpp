@@ -9,9 +9,9 @@
 #include <unordered_map>
 
 #include "ir/base/trim.h"
+#include "runtime/diff/diff.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/secret_flow.h"
-#include "runtime/show/diff.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/json_members.h"
 

@@ -7,7 +7,7 @@
 #include "ir/diagnostics/passes.h"
 #include "passes/leaks/uncertain_errors.h"
 #include "runtime/partial/partial_evaluation.h"
-#include "runtime/validate.h"
+#include "runtime/validate/validate.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/error_ranges.h"

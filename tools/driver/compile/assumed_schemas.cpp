@@ -11,8 +11,8 @@
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/builtin/own_providers.h"
-#include "runtime/install/lock_file.h"
-#include "runtime/install/opentofu.h"
+#include "runtime/install/lock/lock_file.h"
+#include "runtime/install/lock/opentofu.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {

@@ -14,7 +14,7 @@
 #include "frontend/terraform/load/directory_files.h"
 #include "frontend/terraform/load/version.h"
 #include "ir/diagnostics/dialect.h"
-#include "runtime/install/lock_file.h"
+#include "runtime/install/lock/lock_file.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
 

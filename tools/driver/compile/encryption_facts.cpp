@@ -3,9 +3,21 @@
 #include <fmt/format.h>
 
 #include "frontend/terraform/load/encryption_sources.h"
-#include "runtime/encryption/key_provider.h"
 
 namespace pravo::driver {
+
+namespace {
+
+// Who gets the secrets of a key provider, as `check -prove` says it before the address. Empty: nobody.
+std::string_view recipient_of_keys(std::string_view type) {
+  if (type == "pbkdf2") return "";
+  if (type == "external") return "the program run by";
+  if (type == "aws_kms") return "the AWS endpoints of";
+  if (type == "gcp_kms") return "the Google endpoints of";
+  return type == "azure_vault" ? "the Azure endpoints of" : "the server of";
+}
+
+}  // namespace
 
 std::vector<passes::OutsideRecipient> key_recipients(Compilation& compilation) {
   if (!compilation.is_terraform()) return {};
@@ -19,8 +31,7 @@ std::vector<passes::OutsideRecipient> key_recipients(Compilation& compilation) {
     load::EncryptionBlock alone;
     alone.parts.emplace(address, part);
     const std::string name = fmt::format("`{}`", address);
-    const std::string_view recipient =
-        address.starts_with("key_provider.") ? encryption::key_provider_type(part.type).recipient : "";
+    const std::string_view recipient = address.starts_with("key_provider.") ? recipient_of_keys(part.type) : "";
     const std::string trusted = recipient.empty() ? "" : fmt::format("{} {}", recipient, name);
     out.push_back({{passes::PlaceKind::KeyProvider, name, trusted, part.header}, sources.check_references(alone)});
   }

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "ir/diagnostics/lower.h"
-#include "runtime/validate.h"
+#include "runtime/validate/validate.h"
 #include "tools/driver/compile/error_ranges.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/compile/verdict.h"

@@ -4,10 +4,10 @@
 #include <map>
 
 #include "ir/value/with_elements.h"
+#include "runtime/diff/diff.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/secret_flow.h"
-#include "runtime/show/diff.h"
 #include "runtime/show/published_plan.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/drift/read_attributes.h"

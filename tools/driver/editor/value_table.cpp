@@ -8,7 +8,7 @@
 #include <llvm/ADT/StringExtras.h>
 
 #include "ir/value/limits.h"
-#include "runtime/show/diff.h"
+#include "runtime/diff/diff.h"
 #include "tools/driver/compile/markdown_text.h"
 
 namespace pravo::driver::editor {

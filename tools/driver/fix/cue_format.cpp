@@ -10,7 +10,7 @@
 #include "frontend/cue/load/package.h"
 #include "frontend/cue/syntax/parse.h"
 #include "ir/base/text_encoding.h"
-#include "runtime/state/cue/file_names.h"
+#include "runtime/state/cue_file_names.h"
 #include "runtime/support/process.h"
 
 namespace pravo::driver {

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "runtime/show/sequence_match.h"
+#include "runtime/diff/sequence_match.h"
 
 namespace pravo::driver {
 

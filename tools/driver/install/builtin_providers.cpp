@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "runtime/builtin/own_providers.h"
-#include "runtime/install/opentofu.h"
+#include "runtime/install/lock/opentofu.h"
 #include "runtime/plugins.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/install/requirements.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "runtime/install/lock_file.h"
+#include "runtime/install/lock/lock_file.h"
 #include "runtime/install/requirement.h"
 #include "runtime/provider/provider.h"
 #include "tools/driver/compile/compile.h"

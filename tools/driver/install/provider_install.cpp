@@ -10,7 +10,7 @@
 #include "ir/diagnostics/install.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/installed.h"
-#include "runtime/install/opentofu.h"
+#include "runtime/install/lock/opentofu.h"
 #include "runtime/install/staging.h"
 #include "runtime/provider/schema_cache.h"
 #include "runtime/support/file_io.h"

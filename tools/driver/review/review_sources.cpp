@@ -9,7 +9,7 @@
 #include "passes/leaks/prove.h"
 #include "runtime/exec/core/order.h"
 #include "runtime/exec/graph/lifetimes.h"
-#include "runtime/plugins.h"
+#include "runtime/exec/providers/provider_schemas.h"
 #include "runtime/show/published_plan.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/compile.h"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/providers/provider_schemas.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/plugins.h"
 #include "tools/driver/compile/settings_backend.h"

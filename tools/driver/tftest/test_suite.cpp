@@ -10,7 +10,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/testing.h"
-#include "runtime/plugins.h"
+#include "runtime/exec/providers/provider_schemas.h"
 #include "runtime/provider/schema_cache.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/workspaces.h"

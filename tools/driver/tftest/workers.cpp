@@ -4,7 +4,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/schema/builtin_schemas.h"
-#include "runtime/validate.h"
+#include "runtime/validate/validate.h"
 #include "tools/driver/compile/source_files.h"
 
 namespace pravo::driver {

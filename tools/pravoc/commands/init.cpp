@@ -10,8 +10,9 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/providers/provider_schemas.h"
 #include "runtime/plugins.h"
-#include "runtime/provider/plugin.h"
+#include "runtime/provider/plugin/plugin.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/language.h"
 #include "tools/driver/compile/selected_environment.h"
@@ -99,7 +100,7 @@ bool learn_schemas(const driver::Compilation& compilation, const runtime::State*
   for (const std::string& address : addresses) {
     provider::Provider* provider = schemas.providers.unconfigured(address);
     if (provider == nullptr) continue;
-    for (const provider::Message& message : provider::load(*provider))
+    for (const provider::Message& message : provider->load_schemas())
       if (message.severity == Severity::Error) {
         ui.say(fmt::format("- {}", message.summary));
         all = false;

@@ -3,7 +3,6 @@
 #include <CLI/CLI.hpp>
 
 #include "ir/diagnostics/runtime.h"
-#include "runtime/provider/plugin.h"
 #include "runtime/show/show.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/chosen_providers.h"
@@ -42,7 +41,7 @@ void run_schema(Session& session) {
       diags.emit({}, diag::ProviderMissing, address);
       continue;
     }
-    for (const provider::Message& message : provider::load(*provider))
+    for (const provider::Message& message : provider->load_schemas())
       if (message.severity == Severity::Error) diags.emit({}, diag::ProviderError, message.summary, message.detail);
     providers.push_back({address, &provider->schema()});
   }

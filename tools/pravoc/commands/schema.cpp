@@ -70,7 +70,7 @@ class SchemaCommand {
         unavailable_.emplace_back(load::short_provider_address(address));
         continue;
       }
-      for (const provider::Message& message : provider::load(*provider))
+      for (const provider::Message& message : provider->load_schemas())
         if (message.severity == Severity::Error)
           return report_error(session_, diag::ProviderError.kind, message.summary);
       if (print_from(address, provider->schema())) return;

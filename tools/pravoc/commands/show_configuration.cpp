@@ -8,7 +8,6 @@
 #include "frontend/terraform/query/configuration_json.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
-#include "runtime/provider/plugin.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/install/chosen_providers.h"
 #include "tools/driver/install/requirements.h"
@@ -71,7 +70,7 @@ void show_configuration(Session& session) {
   // Without its schema, a resource would seem to have no arguments.
   for (const std::string& address : addresses)
     if (provider::Provider* provider = known.providers.unconfigured(address))
-      for (const provider::Message& message : provider::load(*provider))
+      for (const provider::Message& message : provider->load_schemas())
         if (message.severity == Severity::Error)
           c->diags.emit({}, diag::ProviderError, message.summary, message.detail);
   if (refuse_to_describe(*c, session)) return;

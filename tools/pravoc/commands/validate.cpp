@@ -11,7 +11,7 @@
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/schema/builtin_schemas.h"
-#include "runtime/plugins.h"
+#include "runtime/exec/providers/provider_schemas.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/compile/compile.h"

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "frontend/terraform/load/version.h"
-#include "runtime/install/lock_file.h"
+#include "runtime/install/lock/lock_file.h"
 #include "tools/driver/compare/child.h"
 #include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"

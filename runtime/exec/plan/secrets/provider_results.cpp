@@ -2,7 +2,7 @@
 
 #include "ir/base/encoding.h"
 #include "ir/value/with_elements.h"
-#include "runtime/show/diff.h"
+#include "runtime/diff/diff.h"
 
 namespace pravo::runtime {
 

@@ -5,8 +5,8 @@
 #include "ir/schema/builtin_schemas.h"
 #include "ir/value/with_elements.h"
 #include "runtime/builtin/terraform/other_states.h"
+#include "runtime/diff/diff.h"
 #include "runtime/exec/core/upstream_roots.h"
-#include "runtime/show/diff.h"
 
 namespace pravo::runtime {
 

@@ -7,8 +7,8 @@
 #include "ir/functions/functions.h"
 #include "ir/ops/plain_ops.h"
 #include "passes/analysis/secret_sources.h"
+#include "runtime/diff/diff.h"
 #include "runtime/redact/secret_filter.h"
-#include "runtime/show/diff.h"
 #include "runtime/show/text_parts.h"
 
 namespace pravo::runtime {

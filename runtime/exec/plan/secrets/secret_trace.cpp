@@ -11,6 +11,7 @@
 #include "ir/value/with_elements.h"
 #include "passes/analysis/secret_sources.h"
 #include "passes/analysis/sources.h"
+#include "runtime/diff/diff.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/plan/parts/regular_files_host.h"
@@ -18,7 +19,6 @@
 #include "runtime/exec/plan/secrets/remote_secrets.h"
 #include "runtime/plan/rules.h"
 #include "runtime/redact/secret_filter.h"
-#include "runtime/show/diff.h"
 
 namespace pravo::runtime {
 

@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "runtime/provider/plugin.h"
+#include "runtime/provider/plugin/plugin.h"
 
 namespace pravo {
 
