@@ -10,7 +10,7 @@
 
 #include <fmt/format.h>
 
-#include "runtime/builtin/own_providers.h"
+#include "runtime/builtin/definitions.h"
 #include "runtime/exec/core/run_context.h"
 #include "runtime/install/hash.h"
 #include "runtime/install/installed.h"
@@ -65,7 +65,7 @@ Plugins find_plugins(const std::string& directory, const Environment& environmen
     plugin.cache_directory = provider::cache_directory(environment);
     plugin.environment = environment;
     if (const builtin::OwnProvider* own = builtin::find_own_provider(plugin.address))
-      plugin.has_objects = own->define().has_objects;
+      plugin.has_objects = builtin::definition_of(*own).has_objects;
     auto same = [&](const provider::PluginOptions& other) { return other.address == plugin.address; };
     if (std::any_of(out.begin(), out.end(), same)) continue;
     if (provider.executable.empty()) {
@@ -152,7 +152,7 @@ class KeptSchemas : public SchemaSource {
     const builtin::OwnProvider* own = builtin::find_own_provider(address);
     if (own != nullptr &&
         (builtin::is_own_provider_chosen(address, environment_) || plugins_->own.contains(std::string(address))))
-      return own->make()->schema();
+      return builtin::make_own_provider(*own)->schema();
     for (const provider::PluginOptions& plugin : plugins_->found) {
       if (plugin.address != address) continue;
       provider::FileCache cache(plugin.cache_directory, provider::kSchemas, plugin.executable);

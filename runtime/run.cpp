@@ -13,7 +13,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/language_traits.h"
 #include "ir/schema/builtin_schemas.h"
-#include "runtime/builtin/own_providers.h"
+#include "runtime/builtin/definitions.h"
 #include "runtime/builtin/pravo/remote_outputs.h"
 #include "runtime/builtin/terraform/provider.h"
 #include "runtime/exec/apply/apply_walk.h"
@@ -80,7 +80,7 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
     std::string address = own.address(around.dialect);
     const bool is_free = !registry.has(address) && !plugins.missing.contains(address);
     if (is_free || builtin::is_own_provider_chosen(address, around.environment))
-      registry.add(std::move(address), [&own, environment] { return own.make(environment); },
+      registry.add(std::move(address), [&own, environment] { return builtin::make_own_provider(own, environment); },
                    {std::string(own.version), {}});
   }
   return registry;

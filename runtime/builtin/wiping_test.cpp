@@ -1,5 +1,5 @@
 // What ephemeral resources gave is nowhere in memory once it is closed.
-#include "runtime/builtin/own_providers.h"
+#include "runtime/builtin/definitions.h"
 #include "runtime/testing/memory_scan.h"
 #include "runtime/testing/providers/driver.h"
 
@@ -13,7 +13,7 @@ namespace {
 size_t left_of(const char* provider, const char* type, const char* attribute, const char* config) {
   std::optional<Trace> trace;
   {
-    Driver driver(builtin::find_own_provider(provider)->define());
+    Driver driver(builtin::definition_of(*builtin::find_own_provider(provider)));
     provider::OpenResponse opened = driver.open(type, config);
     REQUIRE(driver.messages == "");
     // As the rest of the program does with every result.

@@ -10,3 +10,9 @@ foreach(catalogue IN LISTS catalogues)
 endforeach()
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${catalogues})
 file(CONFIGURE OUTPUT "${PRAVO_GENERATED_DIR}/catalogues.inc" CONTENT "@catalogues_inc@" @ONLY)
+
+# own_schemas.inc: the schemas of the built-in providers, as one string.
+set(own_schemas "${PROJECT_SOURCE_DIR}/tools/driver/compile/own_schemas.json")
+file(READ "${own_schemas}" text)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${own_schemas}")
+file(CONFIGURE OUTPUT "${PRAVO_GENERATED_DIR}/own_schemas.inc" CONTENT "R\"pravo(@text@)pravo\"\n" @ONLY)

@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "runtime/builtin/own_providers.h"
+#include "runtime/builtin/definitions.h"
 #include "runtime/builtin/sdk/reference.h"
 #include "runtime/install/lock/package.h"
 #include "runtime/provider/serve.h"
@@ -26,10 +26,10 @@ int fail(std::string_view why) {
 }
 
 // For tests of configurations and of other providers. They are in no mirror: they stand for nobody's provider.
-constexpr builtin::OwnProvider kForTests[] = {{"depot", "1.0.0", testing::define_depot},
-                                              {"echo", "1.0.0", testing::define_echo},
-                                              {"lease", "1.0.0", testing::define_lease},
-                                              {"safe", "1.0.0", testing::define_safe}};
+constexpr std::pair<std::string_view, sdk::Definition (*)()> kForTests[] = {{"depot", testing::define_depot},
+                                                                            {"echo", testing::define_echo},
+                                                                            {"lease", testing::define_lease},
+                                                                            {"safe", testing::define_safe}};
 
 int usage() {
   std::string names;
@@ -54,11 +54,11 @@ int serve(const std::function<std::unique_ptr<provider::Provider>()>& make) {
 
 int serve(std::string_view name) {
   if (name == "ledger") return serve(testing::make_ledger);
+  for (const auto& other : kForTests)
+    if (other.first == name) return serve([&] { return sdk::make_provider(other.second(), {}); });
   const builtin::OwnProvider* provider = builtin::find_own_provider(name);
-  for (const builtin::OwnProvider& other : kForTests)
-    if (other.name == name) provider = &other;
   if (provider == nullptr) return fail(fmt::format("unknown provider `{}`; see `pravoc-provider help`", name));
-  return serve([&] { return provider->make(); });
+  return serve([&] { return builtin::make_own_provider(*provider); });
 }
 
 // The layout of a filesystem mirror, with this program in each place.
@@ -82,7 +82,7 @@ int make_mirror(const fs::path& directory) {
 int print_page(std::string_view name) {
   const builtin::OwnProvider* provider = builtin::find_own_provider(name);
   if (provider == nullptr) return fail(fmt::format("unknown provider `{}`; see `pravoc-provider help`", name));
-  fmt::print("{}", sdk::reference_page(provider->define(), provider->address(), provider->version));
+  fmt::print("{}", sdk::reference_page(builtin::definition_of(*provider), provider->address(), provider->version));
   return 0;
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -10,14 +9,20 @@
 #include "ir/base/version.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/diagnostics/load.h"
-#include "runtime/builtin/own_providers.h"
 #include "runtime/install/lock/lock_file.h"
 #include "runtime/install/lock/opentofu.h"
+#include "runtime/provider/own_providers.h"
+#include "runtime/provider/schema_file.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 
 namespace {
+
+// A copy of what the built-in providers answer, so that `check` does not link them.
+constexpr std::string_view kOwnSchemas =
+#include "own_schemas.inc"
+    ;
 
 std::vector<VersionConstraint> constraints_on(const Compilation& compilation, const std::string& address) {
   std::vector<VersionConstraint> constraints;
@@ -79,12 +84,11 @@ class AssumedSchemas : public UninstalledSchemas {
 const ProviderSchema* own_provider_schema(std::string_view address) {
   const builtin::OwnProvider* own = builtin::find_own_provider(address);
   if (own == nullptr) return nullptr;
-  static std::mutex mutex;
-  static std::map<const builtin::OwnProvider*, ProviderSchema> schemas;
-  const std::lock_guard lock(mutex);
-  const auto [at, fresh] = schemas.try_emplace(own);
-  if (fresh) at->second = own->make()->schema();
-  return &at->second;
+  static const std::unique_ptr<SchemaSource> kSchemas = [] {
+    std::string fault;
+    return provider::parse_schemas(std::string(kOwnSchemas), fault);
+  }();
+  return kSchemas->find(own->address());
 }
 
 std::unique_ptr<UninstalledSchemas> with_builtin_schemas(SchemaSource& exact, const Compilation& compilation,

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "runtime/builtin/own_providers.h"
+#include "runtime/builtin/definitions.h"
 #include "runtime/install/lock/opentofu.h"
 #include "runtime/plugins.h"
 #include "runtime/support/visible.h"
@@ -56,7 +56,7 @@ void announce_builtin_providers(const Compilation& compilation, provider::Regist
     auto make = [&own, notice, chosen, environment = compilation.environment,
                  once = std::make_shared<std::once_flag>()] {
       std::call_once(*once, notice, builtin_notice(own, chosen));
-      return own.make(environment);
+      return builtin::make_own_provider(own, environment);
     };
     providers.add(address, std::move(make), providers.release(address));
   }

@@ -4,10 +4,10 @@
 
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/runtime.h"
-#include "runtime/builtin/own_providers.h"
 #include "runtime/install/lock/lock_file.h"
 #include "runtime/install/lock/opentofu.h"
 #include "runtime/install/settings.h"
+#include "runtime/provider/own_providers.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/install/builtin_providers.h"
 #include "tools/driver/install/requirements.h"

@@ -1,29 +1,24 @@
 // The providers that are part of this program: written on runtime/builtin/sdk, to behave like the released ones
-// whose addresses they have (docs/decisions/builtin-providers.md).
+// whose addresses they have (docs/decisions/builtin-providers.md). runtime/builtin/definitions.h has their code.
 #pragma once
 
-#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
 
 #include "ir/base/dialect.h"
-#include "runtime/builtin/sdk/definition.h"
+#include "ir/base/environment.h"
 
 namespace pravo::builtin {
 
 struct OwnProvider {
   std::string_view name;     // "random"
   std::string_view version;  // of the documentation that it keeps to
-  sdk::Definition (*define)();
   // Arguments of its resources that the released provider lacks.
   std::span<const std::string_view> extra_arguments = {};
 
   std::string address() const;  // "registry.terraform.io/hashicorp/random"
   std::string address(Dialect dialect) const;
-  std::unique_ptr<provider::Provider> make(const Environment& environment = {}) const {
-    return sdk::make_provider(define(), environment);
-  }
 };
 
 // Sorted by name.

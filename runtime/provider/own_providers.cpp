@@ -1,9 +1,6 @@
-#include "runtime/builtin/own_providers.h"
+#include "runtime/provider/own_providers.h"
 
-#include "runtime/builtin/local/local.h"
-#include "runtime/builtin/null/null.h"
-#include "runtime/builtin/random/random.h"
-#include "runtime/builtin/tls/tls.h"
+#include <algorithm>
 
 namespace pravo::builtin {
 
@@ -16,10 +13,10 @@ constexpr std::string_view kExtraTlsArguments[] = {"private_key_pem_wo", "privat
                                                    "ca_private_key_pem_wo", "ca_private_key_pem_wo_version"};
 
 constexpr OwnProvider kOwnProviders[] = {
-    {"local", "2.9.0", &define_local},
-    {"null", "3.3.1", &define_null},
-    {"random", "3.9.0", &define_random},
-    {"tls", "4.2.1", &define_tls, kExtraTlsArguments},
+    {"local", "2.9.0"},
+    {"null", "3.3.1"},
+    {"random", "3.9.0"},
+    {"tls", "4.2.1", kExtraTlsArguments},
 };
 
 }  // namespace
