@@ -22,11 +22,8 @@ include(PravoDependencies)
 include(PravoAntlr)
 include(PravoOps)
 include(PravoCatalogue)
-include(PravoReviewPage)
 include(PravoReleasedHeaders)
 include(PravoTargets)
-include(PravoPlugins)
-include(PravoBuiltin)
 
 # The folders are the layers; a source that is dropped into one is built at the next run of ninja.
 # tools/checks/layering.py restricts the includes to the dependencies named here.
@@ -39,22 +36,38 @@ pravo_layer(frontend
 pravo_layer(passes
   PUBLIC pravo_ir
   PRIVATE pravo::json pravo::re2)
-pravo_layer(runtime
-  PUBLIC pravo_ir pravo_passes
-  PRIVATE pravo::json pravo::re2 pravo::crypto pravo::zlib pravo::archive pravo::curl pravo::ssh pravo::expat pravo::rnp
-    pravo::pq pravo_provider pravo_builtin)
 
 file(GLOB grammars CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/grammar/*.g4")
 foreach(grammar IN LISTS grammars)
   pravo_antlr(pravo_frontend "${grammar}")
 endforeach()
 
+# The static half: `check`, `fmt`, `explain`, `ir` and `lsp`, without providers, backends or the network.
+pravo_layer(runtime_static FOLDER runtime STATIC_PART
+  PUBLIC pravo_ir pravo_passes
+  PRIVATE pravo::json pravo::re2 pravo::crypto pravo::zlib pravo::msgpack)
+pravo_layer(driver_static FOLDER tools/driver STATIC_PART
+  PUBLIC pravo_frontend pravo_runtime_static
+  PRIVATE pravo::json pravo::re2 pravo::zlib)
+pravo_layer(static FOLDER tools/pravoc STATIC_PART
+  PUBLIC pravo_driver_static pravo::cli11 pravo::json)
+pravo_tool(pravoc-static
+  LIBRARIES pravo_static)
+
+include(PravoReviewPage)
+include(PravoPlugins)
+include(PravoBuiltin)
+
+pravo_layer(runtime
+  PUBLIC pravo_runtime_static
+  PRIVATE pravo::json pravo::re2 pravo::crypto pravo::zlib pravo::archive pravo::curl pravo::ssh pravo::expat pravo::rnp
+    pravo::pq pravo_provider pravo_builtin)
 pravo_layer(driver FOLDER tools/driver
-  PUBLIC pravo_frontend pravo_passes pravo_runtime
+  PUBLIC pravo_driver_static pravo_runtime
   PRIVATE pravo::json pravo::zlib)
 
 pravo_tool(pravoc
-  LIBRARIES pravo_driver pravo::cli11 pravo::json pravo::edit)
+  LIBRARIES pravo_static pravo_driver pravo::edit)
 # Loading and relocating the shared C++ library would cost at every start.
 if(NOT PRAVO_SANITIZE)
   target_link_options(pravoc_lib INTERFACE -static-libstdc++ -static-libgcc)

@@ -25,7 +25,7 @@ OFFER = re.compile(r"""
 """, re.X)
 # Tests, generators of code, and the descriptions of options and providers.
 NO_MESSAGES = re.compile(r"^(tests|runtime/(testing|builtin)|frontend/cue/gen|tools/driver/editor)/"
-                         r"|^tools/pravoc/options/|(_test|_fuzz|_bench|/generated_config)\.cpp$")
+                         r"|^tools/pravoc/(run_)?options/|(_test|_fuzz|_bench|/generated_config)\.cpp$")
 LITERAL = r'"((?:\\.|[^"\\\n])*)"'
 WORDING_ARGUMENT = {"self.offered": 0, "offered": 1, "follow": 2}
 

@@ -8,12 +8,13 @@ import re
 import _sources
 
 PRINTERS = {"tools/pravoc/" + name for name in (
-    "ui/report.cpp", "ui/json_ui.cpp", "ui/terraform_layout.cpp", "terminal/terminal.cpp", "process/out_of_memory.cpp")}
+    "report/report.cpp", "report/terraform_layout.cpp", "ui/json_ui.cpp", "terminal/terminal.cpp",
+    "process/out_of_memory.cpp")}
 
 
 def find_problems(path: str, text: str) -> list[str]:
     lines = _sources.code_only(text, keep_strings=True).splitlines()
-    return [f"{path}:{number}: this error has no id; emit a diagnostic, or use tools/pravoc/ui/report.h"
+    return [f"{path}:{number}: this error has no id; emit a diagnostic, or use tools/pravoc/report/report.h"
             for number, line in enumerate(lines, 1) if re.search(r'("|\\n)[eE]rror:', line)]
 
 

@@ -5,6 +5,8 @@
 
 Inside a layer, a folder includes only those before it in FOLDERS, so folders form no cycle.
 
+The static half, whose folders tools/cmake/static_folders.txt lists, includes nothing else and no library for networks.
+
 Further: ANTLR is seen only by the parser* files of a front end, also through other headers; gRPC only by
 runtime/provider/grpc, the messages of protobuf only by runtime/provider/protocol, CLI11 only by tools/pravoc; and only
 programs print, so that no library can show a value on its own account.
@@ -51,8 +53,9 @@ FOLDERS = """
     tools/driver/preview tools/driver/deploy tools/driver/drift
     tools/driver/migration tools/driver/check tools/driver/fix
     tools/driver/editor/analysis tools/driver/editor tools/driver/editor/*
-    tools/pravoc/terminal tools/pravoc/process tools/pravoc/options tools/pravoc/ui tools/pravoc/formats
-    tools/pravoc/lsp tools/pravoc/console tools/pravoc/commands tools/pravoc tools/*
+    tools/pravoc/terminal tools/pravoc/options tools/pravoc/report tools/pravoc/lsp tools/pravoc/static
+    tools/pravoc/process tools/pravoc/run_options tools/pravoc/ui tools/pravoc/formats
+    tools/pravoc/console tools/pravoc/commands tools/pravoc tools/*
 """.split()
 TEST = re.compile(r"^tests/|_(test|fuzz|bench)\.(cpp|h)$|/testing\.h$")
 
@@ -61,8 +64,11 @@ CONFINED = [
     ("ANTLR", re.compile(r"^(antlr4-runtime|antlr/|(Hcl|Cue)\.(h|cpp)$)"), re.compile(r"^frontend/(hcl|cue/syntax)/parser[^/]*$")),
     ("gRPC", re.compile(r"^grpc"), re.compile(r"^runtime/provider/grpc/")),
     ("protobuf", re.compile(r"^google/protobuf/|\.pb\.h$"), re.compile(r"^runtime/provider/protocol/")),
-    ("CLI11", re.compile(r"^CLI/"), re.compile(r"^tools/pravoc/")),
+    ("CLI11", re.compile(r"^CLI/"), re.compile(r"^tools/pravoc(-static)?/")),
 ]
+
+STATIC_FOLDERS = set(re.findall(r"^[a-z].*", _sources.read("tools/cmake/static_folders.txt"), re.M))
+NETWORK = re.compile(r"^(grpc|google/protobuf/|curl/|libssh/|postgresql/|(netdb|sys/socket|dlfcn|openssl/ssl)\.h$)")
 
 GENERATED = re.compile(r"^((Hcl|Cue)\.(h|cpp)|[a-z_]+\.inc|[a-z0-9_./]+\.pb\.h)$")
 
@@ -107,6 +113,25 @@ def order_problems(files):
                 problems.append(f"{where}: {target} does not exist; released paths are for providers outside the project")
             elif not is_test and other != folder and (rank(other) or 0) >= rank(folder):
                 problems.append(f"{where}: {folder} does not come after {other} (includes {target})")
+    return problems
+
+
+def is_static(path):
+    return path.split("/")[0] in ("ir", "frontend", "passes") or posixpath.dirname(path) in STATIC_FOLDERS
+
+
+def static_problems(files):
+    problems = []
+    for path, text in sorted(files.items()):
+        if TEST.search(path) or not is_static(path):
+            continue
+        code = _sources.code_only(text, keep_strings=True)
+        for match in INCLUDE.finditer(code):
+            target = match.group(2)
+            if NETWORK.search(target) or (target.split("/")[0] in MAY_SEE and not is_static(target)):
+                problems.append(f"{path}:{line_of(code, match.start())}: the static half must not include {target}")
+        if match := re.search(r"\b(__EMSCRIPTEN__|__wasm(32)?__)\b", code):
+            problems.append(f"{path}:{line_of(code, match.start())}: what differs for WebAssembly belongs in tools/wasm")
     return problems
 
 
@@ -225,11 +250,16 @@ def self_test():
         assert (order_problems({path: f'#include "{target}"', target: ""}) == []) == allowed, (path, target)
     assert order_problems({"ir/eval/a.cpp": '#include "ir/value.h"'})
 
+    for target in ("runtime/net/http.h", "runtime/provider/plugin/plugin.h", "tools/driver/state/a.h", "curl/curl.h"):
+        assert static_problems({"tools/driver/check/a.cpp": f'#include "{target}"'}), target
+        assert not static_problems({"tools/driver/run/a.cpp": f'#include "{target}"'}), target
+    assert static_problems({"ir/base/a.cpp": "#ifdef __EMSCRIPTEN__"})
+
 
 def main():
     self_test()
     files = {p: _sources.read(p) for p in _sources.paths("*.cpp", "*.h", "*.def", "*.cc", "*.hpp")}
-    _sources.finish("layering", find_problems(files) + order_problems(files))
+    _sources.finish("layering", find_problems(files) + order_problems(files) + static_problems(files))
 
 
 if __name__ == "__main__":

@@ -52,7 +52,7 @@ add_library(pravo_grpc_embedded STATIC "${PRAVO_GENERATED_DIR}/grpc_module.S")
 
 # --- our side of the protocols. A library of its own, so that nothing else sees the headers of these dependencies.
 file(GLOB_RECURSE provider_sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/runtime/provider/*.cpp")
-list(FILTER provider_sources EXCLUDE REGEX "_(test|fuzz|bench)\\.cpp$|/\\.[^/]*$|/runtime/provider/grpc/")
+list(FILTER provider_sources EXCLUDE REGEX "_(test|fuzz|bench)\\.cpp$|/\\.[^/]*$|/runtime/provider/grpc/|${PRAVO_STATIC_SOURCE}")
 pravo_batches(provider_sources pravo_provider)
 add_library(pravo_provider STATIC ${provider_sources})
 pravo_own_target(pravo_provider)

@@ -4,6 +4,12 @@
 file(CONFIGURE OUTPUT "${PRAVO_GENERATED_DIR}/empty.cpp"
   CONTENT "// Keeps a library linkable whose folder holds no source yet.\n")
 
+set(static_folders_file "${PROJECT_SOURCE_DIR}/tools/cmake/static_folders.txt")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${static_folders_file}")
+file(STRINGS "${static_folders_file}" static_folders REGEX "^[a-z]")
+list(JOIN static_folders "|" static_folders)
+set(PRAVO_STATIC_SOURCE "/(${static_folders})/[^/]*$")
+
 # Sources of a folder, split by what their names say. Hidden files are an editor's.
 macro(pravo_sources folder sources tests fuzzers benches)
   file(GLOB_RECURSE _all CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${folder}/*.cpp")
@@ -16,8 +22,8 @@ macro(pravo_sources folder sources tests fuzzers benches)
   list(FILTER ${fuzzers} INCLUDE REGEX "_fuzz\\.cpp$")
   list(FILTER ${benches} INCLUDE REGEX "_bench\\.cpp$")
   # Providers have libraries of their own, with what only they need (PravoPlugins.cmake, PravoBuiltin.cmake).
-  list(FILTER ${sources} EXCLUDE REGEX "_(test|fuzz|bench)\\.cpp$|/runtime/provider/")
-  list(REMOVE_ITEM ${sources} ${PRAVO_BUILTIN_SOURCES})
+  list(FILTER ${sources} EXCLUDE REGEX "_(test|fuzz|bench)\\.cpp$|/runtime/provider/[^/]*/")
+  list(REMOVE_ITEM ${sources} ${PRAVO_BUILTIN_SOURCES} ${PRAVO_REPLACED_SOURCES})
 endmacro()
 
 # pravo_own_target(TARGET [NO_PCH])
@@ -108,19 +114,27 @@ function(pravo_satellites name library tests fuzzers benches)
   endif()
 endfunction()
 
-# pravo_layer(NAME [FOLDER folder] PUBLIC libraries... PRIVATE libraries...): library pravo_NAME from NAME/**/*.cpp
+# pravo_layer(NAME [FOLDER folder] [STATIC_PART] PUBLIC libraries... PRIVATE libraries...): library pravo_NAME from
+# NAME/**/*.cpp. It takes the sources that are not in static_folders.txt, or with STATIC_PART those that are.
 function(pravo_layer name)
-  cmake_parse_arguments(ARG "" "FOLDER" "PUBLIC;PRIVATE" ${ARGN})
+  cmake_parse_arguments(ARG "STATIC_PART" "FOLDER" "PUBLIC;PRIVATE" ${ARGN})
   if(NOT ARG_FOLDER)
     set(ARG_FOLDER ${name})
   endif()
   pravo_sources(${ARG_FOLDER} sources tests fuzzers benches)
+  if(ARG_STATIC_PART)
+    list(FILTER sources INCLUDE REGEX "${PRAVO_STATIC_SOURCE}")
+  else()
+    list(FILTER sources EXCLUDE REGEX "${PRAVO_STATIC_SOURCE}")
+  endif()
   pravo_batches(sources pravo_${name})
   add_library(pravo_${name} STATIC ${sources} "${PRAVO_GENERATED_DIR}/empty.cpp")
   pravo_own_target(pravo_${name})
   target_include_directories(pravo_${name} PUBLIC "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>")
   target_link_libraries(pravo_${name} PUBLIC ${ARG_PUBLIC} PRIVATE ${ARG_PRIVATE})
-  pravo_satellites(${name} pravo_${name} "${tests}" "${fuzzers}" "${benches}")
+  if(NOT ARG_STATIC_PART)
+    pravo_satellites(${name} pravo_${name} "${tests}" "${fuzzers}" "${benches}")
+  endif()
 endfunction()
 
 # pravo_tool(NAME LIBRARIES ...): program NAME from tools/NAME/**/*.cpp. All but main.cpp is a library, so that unit
@@ -130,6 +144,7 @@ function(pravo_tool name)
   pravo_sources(tools/${name} sources tests fuzzers benches)
   set(main "${PROJECT_SOURCE_DIR}/tools/${name}/main.cpp")
   list(REMOVE_ITEM sources "${main}")
+  list(FILTER sources EXCLUDE REGEX "${PRAVO_STATIC_SOURCE}")
   pravo_batches(sources ${name})
   add_library(${name}_lib STATIC ${sources} "${PRAVO_GENERATED_DIR}/empty.cpp")
   pravo_own_target(${name}_lib)

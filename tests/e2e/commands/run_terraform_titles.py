@@ -12,7 +12,7 @@ from expectations import PRAVOC, expect, main
 from place_of_plugin import SYSTEM
 from recordings import Recording
 
-SOURCE = pathlib.Path(__file__).parents[3] / "tools/pravoc/ui/terraform_titles.cpp"
+SOURCE = pathlib.Path(__file__).parents[3] / "tools/pravoc/report/terraform_titles.cpp"
 TERRAFORM = Recording(pathlib.Path(__file__).with_name("terraform_titles.json"), "terraform")
 DATA = 'resource "terraform_data" "a" {\n%s\n}\n'
 ONE = 'variable "v" {\n  default = 1\n}\n'

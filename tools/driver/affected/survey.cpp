@@ -17,11 +17,11 @@
 #include "tools/driver/compile/secret_text.h"
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/repository/discovery.h"
+#include "tools/driver/repository/environment_guard.h"
 #include "tools/driver/repository/libraries.h"
 #include "tools/driver/repository/pattern.h"
 #include "tools/driver/repository/terragrunt_unit.h"
 #include "tools/driver/repository/used_directories.h"
-#include "tools/driver/state/environment_guard.h"
 
 namespace pravo::affected {
 

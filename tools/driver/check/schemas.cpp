@@ -2,7 +2,6 @@
 
 #include "ir/schema/builtin_schemas.h"
 #include "ir/schema/schema_index.h"
-#include "runtime/plugins.h"
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/choose_dialect.h"
@@ -14,8 +13,9 @@ std::unique_ptr<SchemaSource> root_schemas(const std::string& directory, const E
                                            std::optional<Dialect> dialect) {
   auto all = std::make_unique<provider::SchemaSources>();
   for (const std::shared_ptr<SchemaSource>& source : given) all->add(source);
-  all->add(
-      runtime::kept_schemas(directory, environment, dialect ? *dialect : directory_dialect(directory, environment)));
+  if (installed_providers.kept_schemas != nullptr)
+    all->add(installed_providers.kept_schemas(directory, environment,
+                                              dialect ? *dialect : directory_dialect(directory, environment)));
   return all;
 }
 

@@ -14,8 +14,19 @@
 #include "ir/base/dialect.h"
 #include "ir/base/environment.h"
 #include "ir/schema/schema.h"
+#include "runtime/provider/provider.h"
 
 namespace pravo::driver {
+
+struct Compilation;
+
+// What a program that can start providers lends to `check` and the editor. The static half alone has neither.
+struct InstalledProviders {
+  std::unique_ptr<SchemaSource> (*kept_schemas)(std::string directory, const Environment&, Dialect) = nullptr;
+  provider::Registry (*start)(Compilation&) = nullptr;
+};
+// The program sets it once, before any work.
+inline InstalledProviders installed_providers;
 
 // For CompileOptions::schemas. Not thread safe, and it remembers its answers: make a new one after `init`.
 // Without `dialect`, that of the directory is detected.

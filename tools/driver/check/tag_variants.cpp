@@ -8,7 +8,7 @@
 #include "frontend/cue/spec/tag_values.h"
 #include "ir/base/isolation.h"
 #include "ir/diagnostics/cue_load.h"
-#include "tools/driver/state/recorded_tags.h"
+#include "tools/driver/compile/secret_text.h"
 
 namespace pravo::driver {
 

@@ -13,11 +13,11 @@
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "runtime/validate/validate.h"
+#include "tools/driver/check/schemas.h"
 #include "tools/driver/check/uncertain_errors.h"
 #include "tools/driver/check/value_findings.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/source_files.h"
-#include "tools/driver/install/start_providers.h"
 #include "tools/driver/secrets/find_sources.h"
 
 namespace pravo::driver {
@@ -168,7 +168,7 @@ void add_installed_providers(CheckedRoot& root) {
   const std::vector<const char*> entries = c.environment.without(c.configuration->ephemeral_environment()).entries();
   const Environment own = c.environment;
   c.environment = Environment({entries.begin(), entries.end()}, own.resolve(root.directory));
-  root.providers = std::make_shared<provider::Registry>(start_providers(c));
+  root.providers = std::make_shared<provider::Registry>(installed_providers.start(c));
   c.environment = own;
   root.schemas.add(runtime::live_schemas(*root.providers));
 }

@@ -22,7 +22,7 @@
 #include "tools/driver/check/environment_inputs.h"
 #include "tools/driver/compile/root_description.h"
 #include "tools/driver/repository/discovery.h"
-#include "tools/driver/state/environment_guard.h"
+#include "tools/driver/repository/environment_guard.h"
 
 namespace pravo::driver {
 

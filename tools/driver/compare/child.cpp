@@ -8,11 +8,9 @@
 #include <cerrno>
 #include <chrono>
 #include <csignal>
-#include <fstream>
 #include <thread>
 
 #include <fmt/format.h>
-#include <re2/re2.h>
 
 #include "ir/base/path.h"
 #include "ir/base/working_directory.h"
@@ -81,17 +79,6 @@ ChildResult run_child(const std::vector<std::string>& command, const std::string
     result.errors = errors.text();
   }
   return result;
-}
-
-// It sets no variable that would tell. A version manager may stand between the two.
-bool is_started_by_terragrunt() {
-  std::string name;
-  for (std::string process = "self"; !name.starts_with("terragrunt");) {
-    std::string status;
-    std::getline(std::ifstream("/proc/" + process + "/stat"), status);
-    if (!RE2::PartialMatch(status, R"(\((.*)\) . (\d+))", &name, &process)) return false;
-  }
-  return true;
 }
 
 }  // namespace pravo::compare

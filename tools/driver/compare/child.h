@@ -41,7 +41,4 @@ ChildResult run_child(const std::vector<std::string>& command, const std::string
                       const Environment& environment, const std::vector<std::string>& variables,
                       const std::atomic<int>& interrupts);
 
-// Whether Terragrunt is among the ancestors of this process.
-bool is_started_by_terragrunt();
-
 }  // namespace pravo::compare

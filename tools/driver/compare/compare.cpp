@@ -18,6 +18,7 @@
 #include "tools/driver/compare/planner.h"
 #include "tools/driver/compile/language.h"
 #include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/repository/terragrunt_parent.h"
 #include "tools/driver/state/hosted_workspaces.h"
 #include "tools/driver/state/record_directory.h"
 
@@ -64,7 +65,7 @@ class RootComparer {
       return give_up("there is no such directory");
     if (std::error_code ignored;
         std::filesystem::exists(std::filesystem::path(out_.directory) / load::kUnitFile, ignored) &&
-        (out_.directory != "." || !is_started_by_terragrunt()))
+        (out_.directory != "." || !repository::is_started_by_terragrunt()))
       return give_up(
           "only Terragrunt has this unit's inputs and backend; run `terragrunt run -- compare` there, "
           "with TG_TF_PATH set to a link to pravoc named `terraform`, and `compare` in the commands of its "

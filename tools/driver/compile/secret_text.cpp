@@ -4,6 +4,7 @@
 
 #include <llvm/ADT/StringExtras.h>
 
+#include "frontend/cue/frontend.h"
 #include "frontend/cue/syntax/secret_literals.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
@@ -139,6 +140,12 @@ Diagnostic SecretText::shown(Diagnostic d) {
   }
   for (FixEdit& fix : d.fixes) hide(file, fix.description);
   return d;
+}
+
+bool is_public_spelling(const SourceManager& sources, SourceRange spelling) {
+  return spelling.valid() && std::ranges::none_of(secret_literals(sources, spelling.file), [&](SourceRange secret) {
+           return secret.begin < spelling.end && spelling.begin < secret.end;
+         });
 }
 
 }  // namespace pravo::driver

@@ -40,4 +40,7 @@ class SecretText {
   std::map<FileId, std::vector<SourceRange>> named_;     // of is_ordinary_word()
 };
 
+// Whether the value of a tag, which the source spells there, may be shown.
+bool is_public_spelling(const SourceManager& sources, SourceRange spelling);
+
 }  // namespace pravo::driver

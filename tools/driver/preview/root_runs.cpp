@@ -7,9 +7,9 @@
 
 #include "ir/diagnostics/repository.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/compare/child.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
+#include "tools/driver/repository/terragrunt_parent.h"
 #include "tools/driver/run/plan_review.h"
 
 namespace pravo::driver {
@@ -24,7 +24,7 @@ affected::AffectedRoots find_runnable_roots(const affected::RootQuery& query) {
 }
 
 bool needs_terragrunt(const affected::AffectedRoot& root) {
-  return root.kind == "terragrunt" && (root.directory != "." || !compare::is_started_by_terragrunt());
+  return root.kind == "terragrunt" && (root.directory != "." || !repository::is_started_by_terragrunt());
 }
 
 void RootRuns::on_workers(const std::function<void()>& work) {

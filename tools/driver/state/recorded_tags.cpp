@@ -9,6 +9,7 @@
 #include "frontend/cue/frontend.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/secret_text.h"
 
 namespace pravo::driver {
 
@@ -63,12 +64,6 @@ std::string describe_tag_change(std::string_view name, const RecordedTag* before
 }
 
 }  // namespace
-
-bool is_public_spelling(const SourceManager& sources, SourceRange spelling) {
-  return spelling.valid() && std::ranges::none_of(secret_literals(sources, spelling.file), [&](SourceRange secret) {
-           return secret.begin < spelling.end && spelling.begin < secret.end;
-         });
-}
 
 TagComparison compare_tags(const Compilation& compilation, std::string_view workspace_tag,
                            const runtime::State& state) {

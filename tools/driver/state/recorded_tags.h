@@ -19,9 +19,6 @@ struct TagComparison {
   std::string description;                                  // of the changes; it has no value that may be a secret
 };
 
-// Whether the value of a tag, which the source spells there, may be shown.
-bool is_public_spelling(const SourceManager& sources, SourceRange spelling);
-
 // The value of `workspace_tag`, which may be empty, is the name of a workspace and thus no secret.
 TagComparison compare_tags(const Compilation& compilation, std::string_view workspace_tag, const runtime::State& state);
 

@@ -12,7 +12,7 @@
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/backend_record.h"
-#include "tools/driver/state/environment_guard.h"
+#include "tools/driver/state/environment_backend.h"
 #include "tools/driver/state/hosted_workspaces.h"
 
 namespace pravo::driver {

@@ -12,7 +12,7 @@
 #include "tools/driver/affected/affected.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/pravoc/formats/affected_output.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::cli {
 

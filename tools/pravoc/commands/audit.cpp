@@ -23,8 +23,8 @@
 #include "tools/pravoc/formats/affected_output.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/directory_arguments.h"
+#include "tools/pravoc/report/report.h"
 #include "tools/pravoc/terminal/terminal.h"
-#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 

@@ -20,10 +20,10 @@
 #include "tools/pravoc/formats/compare_output.h"
 #include "tools/pravoc/options/environment_option.h"
 #include "tools/pravoc/options/help_groups.h"
-#include "tools/pravoc/options/run_flags.h"
-#include "tools/pravoc/options/target_files.h"
 #include "tools/pravoc/process/bundle.h"
 #include "tools/pravoc/process/interrupts.h"
+#include "tools/pravoc/run_options/run_flags.h"
+#include "tools/pravoc/run_options/target_files.h"
 
 namespace pravo::cli {
 

@@ -17,8 +17,8 @@
 #include "tools/pravoc/console/line_editor.h"
 #include "tools/pravoc/console/planned.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/report/report.h"
 #include "tools/pravoc/terminal/input_lines.h"
-#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 

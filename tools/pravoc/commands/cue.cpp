@@ -3,8 +3,8 @@
 
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/compile/cue_tool.h"
+#include "tools/pravoc/report/report.h"
 #include "tools/pravoc/terminal/session.h"
-#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 

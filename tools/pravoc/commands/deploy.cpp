@@ -9,10 +9,10 @@
 #include "tools/pravoc/commands/preview.h"
 #include "tools/pravoc/formats/deployment_output.h"
 #include "tools/pravoc/formats/preview_output.h"
-#include "tools/pravoc/options/json_into.h"
-#include "tools/pravoc/options/run_flags.h"
+#include "tools/pravoc/report/report.h"
+#include "tools/pravoc/run_options/json_into.h"
+#include "tools/pravoc/run_options/run_flags.h"
 #include "tools/pravoc/ui/ask.h"
-#include "tools/pravoc/ui/report.h"
 #include "tools/pravoc/ui/text_ui.h"
 
 namespace pravo::cli {

@@ -4,7 +4,7 @@
 
 #include "ir/diagnostics/commands.h"
 #include "tools/driver/affected/draft_settings.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::cli {
 

@@ -10,8 +10,8 @@
 #include "tools/pravoc/formats/affected_output.h"
 #include "tools/pravoc/formats/drift_output.h"
 #include "tools/pravoc/options/arguments.h"
-#include "tools/pravoc/options/run_flags.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
+#include "tools/pravoc/run_options/run_flags.h"
 
 namespace pravo::cli {
 

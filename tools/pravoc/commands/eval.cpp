@@ -9,8 +9,8 @@
 #include "tools/pravoc/console/answers.h"
 #include "tools/pravoc/console/through_ir.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/report/report.h"
 #include "tools/pravoc/terminal/input_lines.h"
-#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 

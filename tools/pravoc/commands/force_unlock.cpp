@@ -6,8 +6,8 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "tools/pravoc/commands/state_session.h"
+#include "tools/pravoc/report/report.h"
 #include "tools/pravoc/ui/ask.h"
-#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 

@@ -6,8 +6,8 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/functions/functions.h"
+#include "tools/pravoc/report/report.h"
 #include "tools/pravoc/terminal/session.h"
-#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 

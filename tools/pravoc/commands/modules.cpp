@@ -16,8 +16,8 @@
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/report/report.h"
 #include "tools/pravoc/terminal/session.h"
-#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 

@@ -15,8 +15,8 @@
 #include "tools/pravoc/process/bundle.h"
 #include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/host.h"
-#include "tools/pravoc/ui/diagnostic_list.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/diagnostic_list.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::cli {
 

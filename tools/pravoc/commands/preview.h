@@ -2,7 +2,7 @@
 #pragma once
 
 #include "tools/driver/preview/preview.h"
-#include "tools/pravoc/options/run_options.h"
+#include "tools/pravoc/run_options/run_options.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {

@@ -11,7 +11,7 @@
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/process/interrupts.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::cli {
 

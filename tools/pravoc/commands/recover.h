@@ -1,6 +1,6 @@
 #pragma once
 
-#include "tools/pravoc/options/run_options.h"
+#include "tools/pravoc/run_options/run_options.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {

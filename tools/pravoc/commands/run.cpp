@@ -21,13 +21,13 @@
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/options/display_flags.h"
-#include "tools/pravoc/options/run_flags.h"
-#include "tools/pravoc/options/run_options.h"
-#include "tools/pravoc/options/target_files.h"
 #include "tools/pravoc/process/freed_memory.h"
+#include "tools/pravoc/report/report.h"
+#include "tools/pravoc/run_options/run_flags.h"
+#include "tools/pravoc/run_options/run_options.h"
+#include "tools/pravoc/run_options/target_files.h"
 #include "tools/pravoc/ui/json_ui.h"
 #include "tools/pravoc/ui/query_ui.h"
-#include "tools/pravoc/ui/report.h"
 
 namespace pravo::cli {
 

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "tools/pravoc/options/run_options.h"
+#include "tools/pravoc/run_options/run_options.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/run_ui.h"
 

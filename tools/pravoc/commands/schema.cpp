@@ -20,7 +20,7 @@
 #include "tools/driver/install/requirements.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/formats/schema_text.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::cli {
 

@@ -16,8 +16,8 @@
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/formats/preview_output.h"
 #include "tools/pravoc/options/display_flags.h"
-#include "tools/pravoc/options/json_into.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
+#include "tools/pravoc/run_options/json_into.h"
 #include "tools/pravoc/ui/show_plan.h"
 
 namespace pravo::cli {

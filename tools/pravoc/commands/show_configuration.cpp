@@ -12,7 +12,7 @@
 #include "tools/driver/install/chosen_providers.h"
 #include "tools/driver/install/requirements.h"
 #include "tools/pravoc/commands/state_session.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::cli {
 

@@ -13,7 +13,7 @@
 #include "tools/driver/state/state_edits.h"
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
-#include "tools/pravoc/options/run_flags.h"
+#include "tools/pravoc/run_options/run_flags.h"
 #include "tools/pravoc/ui/ask.h"
 
 namespace pravo::cli {

@@ -13,7 +13,7 @@
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/display_flags.h"
-#include "tools/pravoc/options/json_into.h"
+#include "tools/pravoc/run_options/json_into.h"
 
 namespace pravo::cli {
 

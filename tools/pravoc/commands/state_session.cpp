@@ -1,7 +1,7 @@
 #include "tools/pravoc/commands/state_session.h"
 
 #include "tools/pravoc/process/host.h"
-#include "tools/pravoc/ui/diagnostic_list.h"
+#include "tools/pravoc/report/diagnostic_list.h"
 
 namespace pravo::cli {
 

@@ -18,7 +18,7 @@
 #include "tools/pravoc/process/host.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/process/secrecy.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 #include "tools/pravoc/ui/tee_ui.h"
 #include "tools/pravoc/ui/test_ui.h"
 

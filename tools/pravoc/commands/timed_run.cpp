@@ -6,7 +6,7 @@
 #include "runtime/show/timings.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::cli {
 

@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "tools/pravoc/options/run_options.h"
+#include "tools/pravoc/run_options/run_options.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {

@@ -5,7 +5,7 @@
 
 #include "ir/diagnostics/repository.h"
 #include "tools/driver/preview/unit_channel.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::cli {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/pravoc/options/run_options.h"
+#include "tools/pravoc/run_options/run_options.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {

@@ -29,12 +29,12 @@
 #include "tools/pravoc/options/deprecation_flag.h"
 #include "tools/pravoc/options/directory_arguments.h"
 #include "tools/pravoc/options/environment_option.h"
-#include "tools/pravoc/options/json_into.h"
 #include "tools/pravoc/process/interrupts.h"
+#include "tools/pravoc/report/render_json.h"
+#include "tools/pravoc/report/report.h"
+#include "tools/pravoc/report/terraform_titles.h"
+#include "tools/pravoc/run_options/json_into.h"
 #include "tools/pravoc/terminal/session.h"
-#include "tools/pravoc/ui/render_json.h"
-#include "tools/pravoc/ui/report.h"
-#include "tools/pravoc/ui/terraform_titles.h"
 
 namespace pravo::cli {
 

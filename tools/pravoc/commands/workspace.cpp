@@ -8,8 +8,8 @@
 #include "tools/driver/state/workspace_edits.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
-#include "tools/pravoc/options/json_into.h"
-#include "tools/pravoc/options/run_flags.h"
+#include "tools/pravoc/run_options/json_into.h"
+#include "tools/pravoc/run_options/run_flags.h"
 
 namespace pravo::cli {
 

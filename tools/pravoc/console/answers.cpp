@@ -8,9 +8,9 @@
 #include "ir/functions/functions.h"
 #include "ir/value/json_shapes.h"
 #include "tools/driver/compile/follow_ups.h"
-#include "tools/pravoc/ui/diagnostic_list.h"
-#include "tools/pravoc/ui/render_json.h"
-#include "tools/pravoc/ui/render_text.h"
+#include "tools/pravoc/report/diagnostic_list.h"
+#include "tools/pravoc/report/render_json.h"
+#include "tools/pravoc/report/render_text.h"
 
 namespace pravo::cli {
 

@@ -6,7 +6,7 @@
 
 #include "runtime/support/utc.h"
 #include "tools/driver/compile/secret_text.h"
-#include "tools/pravoc/formats/junit.h"
+#include "tools/pravoc/report/junit.h"
 #include "tools/pravoc/ui/test_ui.h"
 
 namespace pravo::cli {

@@ -8,7 +8,7 @@
 
 #include "runtime/provider/schema_cache.h"
 #include "tools/pravoc/lsp/uri.h"
-#include "tools/pravoc/ui/diagnostic_pages.h"
+#include "tools/pravoc/report/diagnostic_pages.h"
 
 namespace pravo::lsp {
 

@@ -21,7 +21,7 @@
 #include "runtime/support/file_io.h"
 #include "tools/pravoc/lsp/framing.h"
 #include "tools/pravoc/lsp/server.h"
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/report/report.h"
 
 namespace pravo::lsp {
 

@@ -298,4 +298,8 @@ std::vector<frontend::VarArgument> VariableOptions::values() const {
   return out;
 }
 
+bool is_run_command(std::string_view name) {
+  return name == "plan" || name == "apply" || name == "destroy" || name == "refresh" || name == "query";
+}
+
 }  // namespace pravo::cli

@@ -74,4 +74,7 @@ void add_workspace_tag_option(CLI::App& command, std::vector<std::string>& tags)
 // A message of the parser's, with one dash before long options again.
 std::string one_dash_help(std::string help);
 
+// Whether a command, by its name, tells what happens as the others here do: with -json as JSON.
+bool is_run_command(std::string_view name);
+
 }  // namespace pravo::cli

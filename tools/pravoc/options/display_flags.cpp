@@ -6,7 +6,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "tools/pravoc/options/run_flags.h"
+#include "tools/pravoc/options/arguments.h"
 
 #include "tools/pravoc/options/help_groups.h"
 #include "tools/pravoc/options/optional_flag.h"

@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "tools/pravoc/ui/diagnostic_list.h"
-#include "tools/pravoc/ui/render_text.h"
-#include "tools/pravoc/ui/report.h"
-#include "tools/pravoc/ui/terraform_titles.h"
+#include "tools/pravoc/report/diagnostic_list.h"
+#include "tools/pravoc/report/render_text.h"
+#include "tools/pravoc/report/report.h"
+#include "tools/pravoc/report/terraform_titles.h"
 
 namespace pravo::cli {
 

@@ -9,8 +9,8 @@
 #include "runtime/show/change_text.h"
 #include "runtime/show/show.h"
 #include "runtime/support/utc.h"
+#include "tools/pravoc/report/render_json.h"
 #include "tools/pravoc/terminal/program_name.h"
-#include "tools/pravoc/ui/render_json.h"
 
 namespace pravo::cli {
 

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "runtime/show/show.h"
+#include "tools/pravoc/report/render_json.h"
 #include "tools/pravoc/ui/json_ui.h"
-#include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/test_ui.h"
 
 namespace pravo::cli {

@@ -7,8 +7,8 @@
 #include "ir/diagnostics/testing.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/fix/line_diff.h"
-#include "tools/pravoc/ui/render_text.h"
-#include "tools/pravoc/ui/terraform_titles.h"
+#include "tools/pravoc/report/render_text.h"
+#include "tools/pravoc/report/terraform_titles.h"
 
 namespace pravo::cli {
 

@@ -7,11 +7,11 @@
 #include "runtime/plan/secret_flow.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
+#include "tools/pravoc/report/diagnostic_list.h"
+#include "tools/pravoc/report/render_text.h"
+#include "tools/pravoc/report/terraform_titles.h"
 #include "tools/pravoc/terminal/program_name.h"
-#include "tools/pravoc/ui/diagnostic_list.h"
-#include "tools/pravoc/ui/render_text.h"
 #include "tools/pravoc/ui/show_plan.h"
-#include "tools/pravoc/ui/terraform_titles.h"
 
 namespace pravo::cli {
 

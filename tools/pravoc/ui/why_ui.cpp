@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "runtime/show/change_text.h"
-#include "tools/pravoc/ui/render_json.h"
-#include "tools/pravoc/ui/render_text.h"
+#include "tools/pravoc/report/render_json.h"
+#include "tools/pravoc/report/render_text.h"
 
 namespace pravo::cli {
 
