@@ -69,7 +69,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     advise(program, facts->marks, options.schemas, sources, diags, options.runs_next);
     report_unused(program, diags);
   };
-  side_by_side(inst_count(program) >= kWorthAThread && !is_isolated(), marks,
+  side_by_side(inst_count(program) >= kWorthAThread && !is_isolated() && std::thread::hardware_concurrency() > 1, marks,
                [&] { check_values(program, options, values); });
   for (size_t i = before; i < values.all().size(); ++i) {
     const Diagnostic& d = values.all()[i];

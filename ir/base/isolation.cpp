@@ -1,29 +1,18 @@
 #include "ir/base/isolation.h"
 
-#include <pthread.h>
-
-#include <condition_variable>
-#include <csignal>
 #include <cstring>
 #include <exception>
-#include <memory>
-#include <mutex>
-#include <system_error>
 #include <typeinfo>
 
 #include <fmt/format.h>
 #include <llvm/Demangle/Demangle.h>
-#include <llvm/Support/CrashRecoveryContext.h>
+#include <llvm/Support/SaveAndRestore.h>
+
+#include "ir/base/stacks.h"
 
 namespace pravo {
 
 namespace {
-
-// Only the pages that are touched take memory.
-constexpr size_t kIsolatedStackBytes = size_t{64} << 20;
-constexpr size_t kSignalStackBytes = size_t{64} << 10;
-// Larger than any frame, so that an overflow cannot skip it.
-constexpr size_t kStackGuardBytes = size_t{1} << 20;
 
 struct Isolation {
   const CancelFlag* cancel = nullptr;
@@ -35,134 +24,28 @@ struct Isolation {
 
 thread_local Isolation* current_isolation = nullptr;
 
-// Not derived from std::exception, so that no handler of a library's errors takes them.
+// Not derived from std::exception, so that no handler of a library's errors takes it.
 struct WorkCancelled {};
-struct WorkCrashed {
-  int signal;
-};
 
-// The handler of a stack overflow cannot run on the stack that overflowed.
-class SignalStack {
- public:
-  SignalStack() : memory_(new char[kSignalStackBytes]) {
-    stack_t stack{};
-    stack.ss_sp = memory_.get();
-    stack.ss_size = kSignalStackBytes;
-    ::sigaltstack(&stack, &previous_);
-  }
-  SignalStack(const SignalStack&) = delete;
-  SignalStack& operator=(const SignalStack&) = delete;
-  ~SignalStack() { ::sigaltstack(&previous_, nullptr); }
-
- private:
-  std::unique_ptr<char[]> memory_;
-  stack_t previous_{};
-};
-
-struct StackJob {
-  llvm::function_ref<void()> work;
-  Isolation* isolation;
-  std::exception_ptr escaped;
-
-  void run() {
-    current_isolation = isolation;
-    const auto catching = [this] {
-      try {
-        work();
-      } catch (...) {
-        escaped = std::current_exception();
-      }
-    };
-    if (isolation == nullptr) return catching();
-    const SignalStack signal_stack;
-    llvm::CrashRecoveryContext recovery;
-    constexpr int kShellSignalBase = 128;
-    if (!recovery.RunSafely(catching))
-      escaped = std::make_exception_ptr(WorkCrashed{recovery.RetCode - kShellSignalBase});
-  }
-};
-
-// Unlike llvm::thread, this reports a failure to start instead of aborting, and sets the size of the guard.
-pthread_t start_with_stack(size_t stack_bytes, void* (*start)(void*), void* argument) {
-  pthread_attr_t attributes;
-  ::pthread_attr_init(&attributes);
-  ::pthread_attr_setstacksize(&attributes, stack_bytes);
-  ::pthread_attr_setguardsize(&attributes, kStackGuardBytes);
-  pthread_t thread{};
-  const int error = ::pthread_create(&thread, &attributes, start, argument);
-  ::pthread_attr_destroy(&attributes);
-  if (error != 0) throw std::system_error(error, std::generic_category(), "cannot start a thread");
-  return thread;
+// The stack may be that of another thread.
+auto within(Isolation* isolation, llvm::function_ref<void()> work) {
+  return [=] {
+    const llvm::SaveAndRestore<Isolation*> scope(current_isolation, isolation);
+    work();
+  };
 }
-
-// A thread that runs one job after the other. A new thread for each would spend more time in the allocator, taking
-// over the memory of its predecessors, than on the check of a slice.
-class JobThread {
- public:
-  explicit JobThread(size_t stack_bytes) : thread_(start_with_stack(stack_bytes, serve, this)) {}
-  JobThread(const JobThread&) = delete;
-  JobThread& operator=(const JobThread&) = delete;
-  ~JobThread() {
-    {
-      const std::lock_guard lock(mutex_);
-      stopping_ = true;
-    }
-    changed_.notify_all();
-    ::pthread_join(thread_, nullptr);
-  }
-
-  void run(StackJob job) {
-    std::unique_lock lock(mutex_);
-    job_ = &job;
-    changed_.notify_all();
-    changed_.wait(lock, [this] { return job_ == nullptr; });
-    if (job.escaped) std::rethrow_exception(job.escaped);
-  }
-
- private:
-  static void* serve(void* argument) {
-    auto& self = *static_cast<JobThread*>(argument);
-    std::unique_lock lock(self.mutex_);
-    while (true) {
-      self.changed_.wait(lock, [&] { return self.job_ != nullptr || self.stopping_; });
-      if (self.stopping_) return nullptr;
-      self.job_->run();
-      self.job_ = nullptr;
-      self.changed_.notify_all();
-    }
-  }
-
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  StackJob* job_ = nullptr;
-  bool stopping_ = false;
-  const pthread_t thread_;  // last, since it starts at once
-};
-
-thread_local std::unique_ptr<JobThread> isolated_thread;
 
 }  // namespace
-
-void enable_crash_recovery() {
-  llvm::CrashRecoveryContext::Enable();
-  struct sigaction action {};
-  ::sigaction(SIGSEGV, nullptr, &action);
-  action.sa_flags |= SA_ONSTACK;
-  ::sigaction(SIGSEGV, &action, nullptr);
-}
 
 IsolatedResult run_isolated(llvm::function_ref<void()> work, const CancelFlag* cancel) {
   using Kind = IsolatedResult::Kind;
   Isolation isolation{cancel, current_isolation};
   try {
-    if (isolated_thread == nullptr) isolated_thread = std::make_unique<JobThread>(kIsolatedStackBytes);
-    isolated_thread->run({work, &isolation, {}});
+    run_on_kept_stack(within(&isolation, work));
     return {};
   } catch (const WorkCancelled&) {
     return {Kind::Cancelled, {}};
   } catch (const WorkCrashed& crash) {
-    // Its thread-local variables may refer to frames that are gone.
-    isolated_thread = nullptr;
     if (isolation.failed_condition == nullptr) return {Kind::Failed, ::strsignal(crash.signal)};
     return {Kind::Failed,
             fmt::format("{} ({}:{})", isolation.failed_condition, isolation.failed_file, isolation.failed_line)};
@@ -175,12 +58,13 @@ IsolatedResult run_isolated(llvm::function_ref<void()> work, const CancelFlag* c
 }
 
 void run_on_stack(size_t bytes, llvm::function_ref<void()> work) {
-  JobThread(bytes).run({work, current_isolation, {}});
+  run_on_new_stack(bytes, is_isolated(), within(current_isolation, work));
 }
 
 bool is_isolated() { return current_isolation != nullptr; }
 
 void cancellation_point() {
+  if (poll_for_cancellation != nullptr && is_isolated()) poll_for_cancellation();
   for (const Isolation* at = current_isolation; at != nullptr; at = at->outer)
     if (at->cancel != nullptr && at->cancel->load(std::memory_order_relaxed)) throw WorkCancelled();
 }

@@ -36,6 +36,9 @@ bool is_isolated();
 // Unwinds to run_isolated() if the work was cancelled. Does nothing elsewhere.
 void cancellation_point();
 
+// A program with one thread sets its flags in this function, which each cancellation point of isolated work calls.
+inline void (*poll_for_cancellation)() = nullptr;
+
 // Called by a failed PRAVOC_CHECK, so that the result can name it.
 void note_failed_check(const char* condition, const char* file, int line);
 

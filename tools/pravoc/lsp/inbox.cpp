@@ -67,14 +67,20 @@ void Inbox::close() {
   changed_.notify_one();
 }
 
-std::shared_ptr<Job> Inbox::take(std::optional<std::chrono::steady_clock::time_point> deadline) {
+std::shared_ptr<Job> Inbox::take(Deadline deadline) {
   std::unique_lock lock(mutex_);
   current_ = nullptr;
   const auto is_ready = [this] { return closed_ || !waiting_.empty(); };
-  if (deadline)
+  if (receive_) {
+    lock.unlock();
+    // Also when a message waits, since a later one may cancel it.
+    receive_(std::chrono::steady_clock::now());
+    while (!is_ready() && (!deadline || std::chrono::steady_clock::now() < *deadline)) receive_(deadline);
+  } else if (deadline) {
     changed_.wait_until(lock, *deadline, is_ready);
-  else
+  } else {
     changed_.wait(lock, is_ready);
+  }
   if (waiting_.empty()) return nullptr;
   current_ = std::move(waiting_.front());
   waiting_.pop_front();

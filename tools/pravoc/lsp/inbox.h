@@ -5,9 +5,11 @@
 #include <chrono>
 #include <condition_variable>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <utility>
 
 #include "ir/base/isolation.h"
 #include "tools/pravoc/lsp/json_rpc.h"
@@ -26,12 +28,17 @@ bool waits_for_analysis(const Message& request);
 
 class Inbox {
  public:
+  using Deadline = std::optional<std::chrono::steady_clock::time_point>;
+
+  // For a program with one thread. take() then calls `receive`, which pushes the messages that have arrived. If there
+  // are none, it may wait until the deadline.
+  void receive_with(std::function<void(Deadline)> receive) { receive_ = std::move(receive); }
   void push(Message message);
   // No message follows.
   void close();
 
   // Waits for a message. Null if the deadline has passed, or the inbox is closed.
-  std::shared_ptr<Job> take(std::optional<std::chrono::steady_clock::time_point> deadline);
+  std::shared_ptr<Job> take(Deadline deadline);
   // Set while a message waits that makes an analysis obsolete, or should be answered before it.
   const CancelFlag& interrupted() const { return interrupted_; }
 
@@ -39,6 +46,7 @@ class Inbox {
   void interrupt_for(Job& job);
   void interrupt_once_for(Job& request);
 
+  std::function<void(Deadline)> receive_;
   std::mutex mutex_;
   std::condition_variable changed_;
   std::deque<std::shared_ptr<Job>> waiting_;

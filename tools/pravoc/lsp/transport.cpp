@@ -11,36 +11,16 @@
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
-#include <limits>
-#include <optional>
 #include <thread>
 
 #include <fmt/format.h>
 
-#include "ir/diagnostics/commands.h"
-#include "runtime/support/file_io.h"
-#include "tools/pravoc/lsp/framing.h"
+#include "tools/pravoc/lsp/client_link.h"
 #include "tools/pravoc/lsp/server.h"
-#include "tools/pravoc/report/report.h"
 
 namespace pravo::lsp {
 
 namespace {
-
-constexpr int kLivenessPeriodMs = 500;
-// For the messages that were received before the input ended.
-constexpr std::chrono::seconds kDrainTime{3};
-
-// Destructors would race with the other thread, and the server holds nothing that must be saved.
-[[noreturn]] void exit_without_client(const char* reason) {
-  cli::Session session;
-  cli::report_error(session, diag::ClientDisconnected.kind, reason);
-  std::_Exit(1);
-}
-
-void write_to_client(int output, std::string_view bytes) {
-  if (!runtime::write_all(output, bytes)) exit_without_client("the client has closed the output");
-}
 
 bool has_process_ended(pid_t process) {
   if (::kill(process, 0) != 0) return errno == ESRCH;
@@ -52,61 +32,27 @@ bool has_process_ended(pid_t process) {
 }
 
 // Reads messages and watches the client while the server works on another thread.
-class ClientWatch {
- public:
-  ClientWatch(Inbox& inbox, int output) : inbox_(inbox), output_(output) {}
-
-  [[noreturn]] void run() {
-    while (true) {
-      std::array<pollfd, 2> watched{{{deadline_ ? -1 : STDIN_FILENO, POLLIN, 0}, {output_, 0, 0}}};
-      ::poll(watched.data(), watched.size(), kLivenessPeriodMs);
-      if (watched[0].revents != 0) {
-        read_input();
-      } else if (watched[1].revents != 0) {
-        // A client may close both streams right after `exit`, which decides the exit code.
-        std::this_thread::sleep_for(std::chrono::milliseconds(100));
-        exit_without_client("the client has closed the output");
-      } else if (process_ && has_process_ended(*process_)) {
-        exit_without_client("the client's process has ended");
-      } else if (deadline_ && std::chrono::steady_clock::now() > *deadline_) {
-        exit_without_client("the input has ended");
-      }
+[[noreturn]] void watch_client(Inbox& inbox, int output) {
+  ClientInput input(inbox);
+  std::array<char, 65536> chunk{};
+  while (true) {
+    std::array<pollfd, 2> watched{{{input.has_ended() ? -1 : STDIN_FILENO, POLLIN, 0}, {output, 0, 0}}};
+    ::poll(watched.data(), watched.size(), static_cast<int>(kLivenessPeriod.count()));
+    if (watched[0].revents != 0) {
+      const ssize_t size = ::read(STDIN_FILENO, chunk.data(), chunk.size());
+      if (size > 0)
+        input.receive({chunk.data(), static_cast<size_t>(size)});
+      else if (size == 0 || (errno != EINTR && errno != EAGAIN))
+        input.end();
+    } else if (watched[1].revents != 0) {
+      // A client may close both streams right after `exit`, which decides the exit code.
+      std::this_thread::sleep_for(std::chrono::milliseconds(100));
+      exit_without_client("the client has closed the output");
+    } else {
+      input.exit_if_abandoned(has_process_ended);
     }
   }
-
- private:
-  void read_input() {
-    const ssize_t size = ::read(STDIN_FILENO, chunk_.data(), chunk_.size());
-    if (size < 0 && (errno == EINTR || errno == EAGAIN)) return;
-    if (size <= 0) return end_input();
-    frames_.append({chunk_.data(), static_cast<size_t>(size)});
-    while (const std::optional<Frame> frame = frames_.next())
-      deliver(frame->error.empty() ? parse_message(frame->body)
-                                   : Message{.error = {ErrorCode::ParseError, std::string(frame->error)}});
-  }
-
-  void deliver(Message message) {
-    const Json& process = member(message.params, "processId");
-    if (message.method == "initialize" && !process_ && process.is_number_unsigned() && process > 0 &&
-        process <= std::numeric_limits<pid_t>::max())
-      process_ = process.get<pid_t>();
-    const bool is_last = message.method == "exit";
-    inbox_.push(std::move(message));
-    if (is_last) end_input();
-  }
-
-  void end_input() {
-    inbox_.close();
-    deadline_ = std::chrono::steady_clock::now() + kDrainTime;
-  }
-
-  Inbox& inbox_;
-  const int output_;
-  FrameReader frames_;
-  std::array<char, 65536> chunk_{};
-  std::optional<pid_t> process_;
-  std::optional<std::chrono::steady_clock::time_point> deadline_;
-};
+}
 
 }  // namespace
 
@@ -119,9 +65,8 @@ void serve_stdio() {
   ::dup2(STDERR_FILENO, STDOUT_FILENO);
 
   Inbox inbox;
-  std::thread([&] { ClientWatch(inbox, output).run(); }).detach();
-  std::_Exit(
-      run_server(inbox, [&](const std::string& body) { write_to_client(output, frame_header(body.size()) + body); }));
+  std::thread([&] { watch_client(inbox, output); }).detach();
+  std::_Exit(run_server(inbox, [&](const std::string& body) { send_to_client(output, body); }));
 }
 
 }  // namespace pravo::lsp
