@@ -1,8 +1,8 @@
 #include "frontend/hcl/parse.h"
 
 #include <array>
-#include <atomic>
 #include <memory>
+#include <mutex>
 
 #include "frontend/hcl/json_parser.h"
 #include "frontend/hcl/json_text.h"
@@ -83,15 +83,20 @@ SyntaxTree parse_native(const SourceManager& sources, FileId file, Diagnostics& 
   if (text.size() < kSmallestKept || text.size() > kLargestKept)
     return parse_file(sources, file, TextKind::Body, diags);
   // The messages about a secret file quote less.
-  static std::array<std::atomic<std::shared_ptr<const FaultyFile>>, 2> kept;
+  static std::array<std::shared_ptr<const FaultyFile>, 2> kept;
+  static std::mutex mutex;
   auto& slot = kept.at(sources.secret(file) ? 1 : 0);
-  std::shared_ptr<const FaultyFile> last = slot.load();
+  std::shared_ptr<const FaultyFile> last = [&] {
+    const std::lock_guard lock(mutex);
+    return slot;
+  }();
   if (last == nullptr || text != last->text) {
     Diagnostics found;
     SyntaxTree tree = parse_file(sources, file, TextKind::Body, found);
     if (found.empty()) return tree;
     last = std::make_shared<const FaultyFile>(FaultyFile{std::string(text), std::move(tree), std::move(found)});
-    slot.store(last);
+    const std::lock_guard lock(mutex);
+    slot = last;
   }
   return last->repeat(file, diags);
 }

@@ -86,7 +86,7 @@ constexpr std::array kAboutOneCharacter = {diag::InvalidCharacter.kind, diag::Wr
 Diagnostic redact_syntax_error(const Diagnostic& error, std::string_view text) {
   if (std::ranges::find(kQuoteNothing, error.kind) != kQuoteNothing.end()) return error;
   Diagnostic redacted(error.kind, error.range);
-  const auto* fixed = std::ranges::find(kFixedWordings, error.kind, &FixedWording::kind);
+  const auto fixed = std::ranges::find(kFixedWordings, error.kind, &FixedWording::kind);
   const auto fault = character_fault(text, error.range.begin);
   if (fault && std::ranges::find(kAboutOneCharacter, error.kind) != kAboutOneCharacter.end()) {
     redacted.message = fmt::format("{} is not allowed here", text_fault_name(*fault));

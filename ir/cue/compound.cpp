@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/sizes.h"
 #include "ir/cue/encode.h"
 
 namespace pravo::cue {
@@ -17,7 +18,7 @@ Result<Data> index(const Data& container, const Data& key) {
     return fail(EvalErrorKind::Type,
                 fmt::format("cannot index `{}` with `{}`", kinds_text(container.kind()), kinds_text(key.kind())));
   const int64_t position = key.number().to_int64().value_or(-1);
-  if (position >= 0 && position < std::ssize(container.elements())) return container.elements()[position];
+  if (position >= 0 && position < std::ssize(container.elements())) return container.elements()[to_size(position)];
   return fail(EvalErrorKind::Missing, fmt::format("index {} is out of range for a list of length {}", quoted_value(key),
                                                   container.elements().size()));
 }
@@ -30,8 +31,9 @@ Result<Data> slice(const Data& sequence, const Data& low, const Data& high) {
   const int64_t to = high.is(kNull) ? length : high.number().to_int64().value_or(-1);
   if (from < 0 || from > to || to > length)
     return fail(EvalErrorKind::Value, fmt::format("the slice is out of range for a length of {}", length));
-  if (sequence.is(kBytes)) return Data::bytes(sequence.text().substr(from, to - from));
-  return Data::list({sequence.elements().begin() + from, sequence.elements().begin() + to});
+  if (sequence.is(kBytes)) return Data::bytes(sequence.text().substr(to_size(from), to_size(to - from)));
+  const auto first = sequence.elements().begin();
+  return Data::list({first + static_cast<ptrdiff_t>(from), first + static_cast<ptrdiff_t>(to)});
 }
 
 Result<Data> sort(const Data& list, bool descending) {

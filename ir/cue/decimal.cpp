@@ -174,7 +174,8 @@ std::optional<Decimal> Decimal::parse(std::string_view text) {
     std::string_view power = text.substr(e + 1);
     const bool negative = take_minus(power);
     int32_t magnitude = 0;
-    if (!are_digits(power, 10) || std::from_chars(power.begin(), power.end(), magnitude).ec != std::errc())
+    if (!are_digits(power, 10) ||
+        std::from_chars(power.data(), power.data() + power.size(), magnitude).ec != std::errc())
       return std::nullopt;
     exponent = negative ? -magnitude : magnitude;
     text = text.substr(0, e);
@@ -199,7 +200,8 @@ std::optional<Decimal> Decimal::parse(std::string_view text) {
 std::optional<Decimal> Decimal::parse_integer(std::string_view text, int base) {
   const bool minus = take_minus(text);
   if (base < 2 || base > kLargestBase || !are_digits(text, base) || text.size() > kExact) return std::nullopt;
-  if (int64_t word = 0; base <= 36 && std::from_chars(text.begin(), text.end(), word, base).ec == std::errc())
+  if (int64_t word = 0;
+      base <= 36 && std::from_chars(text.data(), text.data() + text.size(), word, base).ec == std::errc())
     return Decimal(minus ? -word : word);
   const Coefficient value = read_digits(text, base);
   return Big::make(minus ? -value : value, 0);
@@ -235,10 +237,8 @@ std::optional<int64_t> Decimal::to_int64() const {
 
 double Decimal::to_double() const {
   if (Big::are_words(*this, *this) && !negative_zero_) return static_cast<double>(small_);
-  const std::string text = to_string();
-  double value = 0;
-  if (std::from_chars(text.data(), text.data() + text.size(), value).ec == std::errc()) return value;
-  return std::copysign(digit_count() + exponent_ > 0 ? HUGE_VAL : 0.0, sign());
+  // libc++ has no from_chars() for doubles. pravoc never sets LC_NUMERIC.
+  return std::strtod(to_string().c_str(), nullptr);
 }
 
 std::string Decimal::to_string() const {

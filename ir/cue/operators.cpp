@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "ir/base/sizes.h"
 #include "ir/base/unicode.h"
 #include "ir/cue/encode.h"
 #include "ir/cue/regex.h"
@@ -45,7 +46,7 @@ Data text_of_kind(Kinds kind, std::string text) {
 Result<Data> repeat_text(const Data& text, const Decimal& count) {
   if (count.sign() < 0) return fail(EvalErrorKind::Value, "cannot repeat a text a negative number of times");
   if (text.text().empty()) return text;
-  const auto times = static_cast<size_t>(count.to_int64().value_or(INT64_MAX));
+  const auto times = to_size(count.to_int64().value_or(INT64_MAX));
   if (times > kMaxText / text.text().size()) return too_large_text();
   const size_t size = times * text.text().size();
   std::string out = text.text().substr(0, size);

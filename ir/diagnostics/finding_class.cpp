@@ -5,7 +5,7 @@
 namespace pravo {
 
 std::optional<FindingClass> find_class(std::string_view name) {
-  const auto* found = std::ranges::find(kFindingClassNames, name);
+  const auto found = std::ranges::find(kFindingClassNames, name);
   if (found == kFindingClassNames.end()) return std::nullopt;
   return static_cast<FindingClass>(found - kFindingClassNames.begin());
 }

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/sizes.h"
 #include "ir/base/unicode.h"
 #include "ir/functions/call.h"
 #include "ir/value/convert.h"
@@ -127,7 +128,7 @@ class Formatter {
     if (verb.argument > arguments_.size())
       return call_.fault(0, "the format string has more verbs than there are arguments", fmt::format("`{}`", verb.raw),
                          EvalErrorKind::Call);
-    const Value& v = arguments_[verb.argument - 1];
+    const Value& v = arguments_[to_size(verb.argument - 1)];
     if (verb.mode != 'v' && v.is_null()) return unfit(verb, "a null value cannot be formatted");
     switch (verb.mode) {
       case 'v':

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/sizes.h"
 #include "ir/eval/operators.h"
 #include "ir/functions/call.h"
 #include "ir/value/convert.h"
@@ -20,7 +21,7 @@ bool is_sequence(const Value& v) {
 }
 
 struct HashValue {
-  size_t operator()(const Value* v) const { return v->hash(); }
+  size_t operator()(const Value* v) const { return static_cast<size_t>(v->hash()); }
 };
 struct SameValue {
   bool operator()(const Value* a, const Value* b) const { return a->equals_raw(*b); }
@@ -39,7 +40,7 @@ Result<Value> run_Chunklist(const Call& call, const Type& result) {
   MarkSet marks = list.marks() | call[1].marks();
   std::span<const Value> elements = list.elements();
   std::vector<Value> chunks;
-  size_t step = size == 0 ? elements.size() : static_cast<size_t>(size);
+  size_t step = size == 0 ? elements.size() : std::min(to_size(size), elements.size());
   for (size_t at = 0; at < elements.size(); at += step) {
     auto chunk = elements.subspan(at, std::min(step, elements.size() - at));
     chunks.push_back(Value::list(list.type().element(), {chunk.begin(), chunk.end()}));
@@ -340,9 +341,9 @@ Result<Bounds> slice_bounds(const Call& call) {
   for (size_t i = 1; i <= 2; ++i) {
     if (call[i].is_unknown()) continue;
     PRAVO_TRY(index, call.integer(i, 0, INT64_MAX));
-    if (length && static_cast<size_t>(index) > *length)
+    if (length && to_size(index) > *length)
       return call.fault(static_cast<int>(i), "the index is past the end of the list");
-    (i == 1 ? bounds.start : bounds.end) = static_cast<size_t>(index);
+    (i == 1 ? bounds.start : bounds.end) = to_size(index);
   }
   bounds.known = call[1].is_known() && call[2].is_known();
   if (bounds.known && bounds.start > bounds.end)

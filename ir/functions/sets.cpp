@@ -86,7 +86,7 @@ Result<std::vector<Value>> converted_sets(const Call& call, const Type& result, 
 }
 
 struct HashMember {
-  size_t operator()(const Value* v) const { return v->hash(); }
+  size_t operator()(const Value* v) const { return static_cast<size_t>(v->hash()); }
 };
 struct SameMember {
   bool operator()(const Value* a, const Value* b) const { return same_element(*a, *b); }

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/sizes.h"
 #include "ir/base/unicode.h"
 #include "ir/functions/call.h"
 
@@ -99,7 +100,7 @@ Result<Value> run_Indent(const Call& call, const Type&) {
   auto lines = static_cast<uint64_t>(std::count(text.begin(), text.end(), '\n'));
   if (lines > 0 && static_cast<uint64_t>(spaces) > (kMaxText - text.size()) / lines) return too_large_text();
   StrBuilder out;
-  out.reserve(text.size() + lines * static_cast<uint64_t>(spaces));
+  out.reserve(text.size() + to_size(lines * static_cast<uint64_t>(spaces)));
   for (size_t at = 0; at < text.size();) {
     size_t end = text.find('\n', at);
     if (end == std::string_view::npos) {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/check.h"
+#include "ir/base/sizes.h"
 #include "ir/base/unicode.h"
 #include "ir/value/json_reader.h"
 #include "ir/value/limits.h"
@@ -90,7 +91,7 @@ void append_literal(Out& out, std::string_view text, bool html) {
 class Encoder {
  public:
   Result<Str> plain(const Value& v) {
-    out_.reserve(std::min<uint64_t>(size_of(v) / 2, 4096));
+    out_.reserve(to_size(std::min<uint64_t>(size_of(v) / 2, 4096)));
     write_plain(v);
     if (infinite_) return fail(EvalErrorKind::Value, "infinity cannot be represented in JSON");
     if (out_.size() > kMaxText) return too_large_text();

@@ -141,7 +141,7 @@ Type Type::without_optional() const {
 size_t Type::hash() const {
   if (node_ == nullptr) return 1;
   uint64_t hash = node_->hash.load(std::memory_order_relaxed);
-  if (hash != 0) return hash;
+  if (hash != 0) return static_cast<size_t>(hash);
   hash = static_cast<uint64_t>(node_->kind) + 0x9E3779B97F4A7C15;
   auto mix = [&](uint64_t word) {
     hash = (hash ^ word) * 0xFF51AFD7ED558CCD;
@@ -152,7 +152,7 @@ size_t Type::hash() const {
   for (bool o : node_->optional) mix(o ? 3 : 5);
   hash |= 1;
   node_->hash.store(hash, std::memory_order_relaxed);
-  return hash;
+  return static_cast<size_t>(hash);
 }
 
 bool Type::equal(const Type& a, const Type& b) {

@@ -284,7 +284,7 @@ struct CompoundData {
   std::span<const Value> all() const { return {elements(), count}; }
 };
 
-static_assert(sizeof(CompoundData) == 32);
+static_assert(sizeof(CompoundData) <= 32 && sizeof(CompoundData) % alignof(Value) == 0);
 
 // The error for a value or type that would nest deeper than kMaxDepth.
 std::unique_ptr<EvalError> too_deep();

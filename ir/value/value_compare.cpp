@@ -3,6 +3,7 @@
 #include <unordered_map>
 
 #include "ir/base/check.h"
+#include "ir/base/sizes.h"
 #include "ir/base/unicode.h"
 #include "ir/value/value_node.h"
 
@@ -145,9 +146,9 @@ Value Value::unknown(Type type, Refinements refinements) {
       uint64_t length = refinements.min_length;
       const Type& element = type.element();
       if (type.kind() == TypeKind::List && length <= kMaxKnownLength)
-        return list(element, std::vector<Value>(length, unknown(element)));
+        return list(element, std::vector<Value>(to_size(length), unknown(element)));
       if (type.kind() == TypeKind::Set && length <= 1)
-        return set(element, std::vector<Value>(length, unknown(element)));
+        return set(element, std::vector<Value>(to_size(length), unknown(element)));
       if (type.kind() == TypeKind::Map && length == 0) return map(element, KeySet(), {});
     }
   }

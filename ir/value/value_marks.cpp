@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/check.h"
+#include "ir/base/sizes.h"
 #include "ir/value/json_codec.h"
 #include "ir/value/value_node.h"
 #include "ir/value/with_elements.h"
@@ -58,7 +59,7 @@ size_t element_at(const Value& v, const PathStep& step) {
   switch (v.kind()) {
     case ValueKind::List:
     case ValueKind::Tuple:
-      return step.kind == PathStep::Kind::Index ? std::min<size_t>(step.index, v.length()) : v.length();
+      return step.kind == PathStep::Kind::Index ? std::min(to_size(step.index), v.length()) : v.length();
     case ValueKind::Map:
     case ValueKind::Object: {
       if (step.kind == PathStep::Kind::Index) return v.length();

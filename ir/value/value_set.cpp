@@ -85,7 +85,7 @@ bool same_zeros(const Value& a, const Value& b) {
 }
 
 struct Hash {
-  size_t operator()(const Value* v) const { return v->hash(); }
+  size_t operator()(const Value* v) const { return static_cast<size_t>(v->hash()); }
 };
 struct Same {
   bool operator()(const Value* a, const Value* b) const { return same_element(*a, *b); }

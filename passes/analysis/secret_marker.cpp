@@ -17,7 +17,7 @@ namespace pravo::passes {
 Value SecretMarker::operator()(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
   site_ = {&body, id};
   Value out = mark_used(body, id, mark_by_kind(body, id, operands, value), /*for_display=*/false);
-  site_ = {};
+  site_ = Site();
   return out;
 }
 

@@ -80,7 +80,7 @@ bool is_named_for_its_secret(llvm::StringRef type) {
 
 bool is_turned_off(const Program& program, const ModuleBody& body, const ResourceInfo& info) {
   if (find_block_argument(program, body, info, "pgp_key").valid()) return true;
-  const auto* row = std::ranges::find(kOptionalSecrets, program.text(info.type), &OptionalSecret::type);
+  const auto row = std::ranges::find(kOptionalSecrets, program.text(info.type), &OptionalSecret::type);
   if (row == kOptionalSecrets.end()) return false;
   const InstId value = find_block_argument(program, body, info, row->argument);
   return !value.valid() || (body.inst(value).kind == OpKind::Const && body.constant(value).kind() == ValueKind::Bool &&

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ir/base/sizes.h"
 #include "ir/eval/operators.h"
 #include "ir/value/convert.h"
 #include "passes/fold/constants.h"
@@ -262,9 +263,8 @@ Planned PlannedValues::select(Planned value, Planned key) {
     return name ? select(value, *name) : failing();
   }
   const int64_t position = planned_integer(key).value_or(-1);
-  if (node.coverage != Coverage::Whole || position < 0 || static_cast<size_t>(position) >= node.parts.size())
-    return failing();
-  return part_of(value, node.parts[static_cast<size_t>(position)]);
+  if (node.coverage != Coverage::Whole || position < 0 || to_size(position) >= node.parts.size()) return failing();
+  return part_of(value, node.parts[to_size(position)]);
 }
 
 Planned PlannedValues::select(Planned value, std::string_view name) {

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/sizes.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/language_traits.h"
 #include "ir/program/walk.h"
@@ -378,8 +379,8 @@ void Interpreter::Machine::step_collect() {
     return finish_ready(Value::object(std::move(entries)));
   }
   if (surplus != nullptr) {
-    values.resize(surplus->rbegin()->first.number + 1, Value::unknown());
-    for (const auto& [key, object] : *surplus) values[key.number] = object;
+    values.resize(to_size(surplus->rbegin()->first.number + 1), Value::unknown());
+    for (const auto& [key, object] : *surplus) values[to_size(key.number)] = object;
   }
   Result<Value> all = keyed ? make_object(domain.keys, std::move(values)) : make_tuple(std::move(values));
   // Instances of a declared type form a list or a map.

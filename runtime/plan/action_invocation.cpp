@@ -16,7 +16,7 @@ constexpr std::array<std::string_view, 6> kTriggerEventTexts{"BeforeCreate", "Af
 std::string_view trigger_event_text(TriggerEvent event) { return kTriggerEventTexts[static_cast<size_t>(event)]; }
 
 std::optional<TriggerEvent> find_trigger_event(std::string_view text) {
-  const auto* found = std::ranges::find(kTriggerEventTexts, text);
+  const auto found = std::ranges::find(kTriggerEventTexts, text);
   if (found == kTriggerEventTexts.end()) return std::nullopt;
   return static_cast<TriggerEvent>(found - kTriggerEventTexts.begin());
 }

@@ -15,7 +15,7 @@ constexpr std::array<std::string_view, 5> kDeferralReasons = {
 std::string_view deferral_reason_text(DeferralReason reason) { return kDeferralReasons[static_cast<size_t>(reason)]; }
 
 std::optional<DeferralReason> find_deferral_reason(std::string_view text) {
-  const auto* const found = std::ranges::find(kDeferralReasons, text);
+  const auto found = std::ranges::find(kDeferralReasons, text);
   if (found == kDeferralReasons.end()) return std::nullopt;
   return static_cast<DeferralReason>(found - kDeferralReasons.begin());
 }

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/sizes.h"
 #include "runtime/plan/rules.h"
 
 namespace pravo::runtime {
@@ -15,7 +16,7 @@ const Value* follow_path(const Value& value, std::span<const PathStep> path) {
     bool keyed = at->is_keyed();
     if (step.kind == PathStep::Kind::Index) {
       if (keyed || at->kind() == ValueKind::Set || step.index >= at->length()) return nullptr;
-      at = &at->element(step.index);
+      at = &at->element(to_size(step.index));
       continue;
     }
     if (!keyed) return nullptr;
@@ -67,10 +68,10 @@ Value keep_prior(const Value& prior, const Value& config, std::span<const PathSt
     if (!sequence || step.index >= config.length() || step.index >= prior.length() || prior.kind() == ValueKind::Set)
       return config;
     std::vector<Value> values(config.elements().begin(), config.elements().end());
-    values[step.index] = keep_prior(prior.element(step.index), values[step.index], rest);
+    values[to_size(step.index)] = keep_prior(prior.element(to_size(step.index)), values[to_size(step.index)], rest);
     if (config.kind() == ValueKind::Tuple) return Value::tuple(std::move(values));
     Type element = config.type().element();
-    if (!(values[step.index].type() == element)) return config;
+    if (!(values[to_size(step.index)].type() == element)) return config;
     return Value::list(element, std::move(values));
   }
   bool keyed = config.is_keyed();

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/encoding.h"
+#include "ir/base/sizes.h"
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
@@ -226,7 +227,7 @@ class PlanParser {
       } else if (key == "uncovered_types") {
         read_members(reader_, [&](std::string_view type) {
           size_t& creates = plan_.preflight.uncovered[std::string(type)];
-          creates = read_count(reader_);
+          creates = to_size(read_count(reader_));
         });
       } else {
         reader_.skip_value();

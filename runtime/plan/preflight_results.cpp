@@ -21,7 +21,7 @@ std::string_view preflight_status_text(PreflightStatus status) {
 }
 
 std::optional<PreflightStatus> find_preflight_status(std::string_view text) {
-  const auto* found = std::ranges::find(kPreflightStatusNames, text);
+  const auto found = std::ranges::find(kPreflightStatusNames, text);
   if (found == kPreflightStatusNames.end()) return std::nullopt;
   return static_cast<PreflightStatus>(found - kPreflightStatusNames.begin());
 }

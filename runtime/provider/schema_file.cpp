@@ -1,7 +1,5 @@
 #include "runtime/provider/schema_file.h"
 
-#include <filesystem>
-#include <fstream>
 #include <map>
 
 #include <fmt/format.h>
@@ -9,6 +7,7 @@
 
 #include "ir/base/dialect.h"
 #include "ir/value/json_reader.h"
+#include "runtime/support/file_io.h"
 
 namespace pravo::provider {
 
@@ -247,13 +246,13 @@ std::unique_ptr<SchemaSource> parse_schemas(std::string text, std::string& fault
 }
 
 std::unique_ptr<SchemaSource> read_schema_file(const std::string& path, std::string& fault) {
-  std::error_code error;
-  std::ifstream in(path, std::ios::binary);
-  if (!in.is_open() || std::filesystem::is_directory(path, error)) {
+  runtime::FileError error;
+  std::optional<std::string> text = runtime::read_file(path, error);
+  if (!text) {
     fault = "it cannot be read";
     return nullptr;
   }
-  return parse_schemas(std::string(std::istreambuf_iterator<char>(in), {}), fault);
+  return parse_schemas(*std::move(text), fault);
 }
 
 const ProviderSchema* SchemaSources::find(std::string_view address) {

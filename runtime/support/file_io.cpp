@@ -5,12 +5,12 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <system_error>
 #include <utility>
 #include <vector>
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <linux/magic.h>
 #include <poll.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
@@ -34,8 +34,7 @@ void FileHandle::reset() {
 }
 
 std::string error_text(int code) {
-  char buffer[256];
-  std::string text = strerror_r(code, buffer, sizeof buffer);
+  std::string text = std::generic_category().message(code);
   if (text.size() > 1 && std::islower(static_cast<unsigned char>(text[1])))
     text[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[0])));
   return text;
@@ -70,10 +69,11 @@ std::string follow_links(const std::string& path) {
 
 // Opens a file for reading. One that waits for somebody to write into a named pipe can be interrupted.
 int open_to_read(const std::string& path) {
+  constexpr unsigned kPipeFileSystem = 0x50495045;  // PIPEFS_MAGIC
   struct stat info {};
   struct statfs system {};
   const bool named_pipe = ::stat(path.c_str(), &info) == 0 && S_ISFIFO(info.st_mode) &&
-                          ::statfs(path.c_str(), &system) == 0 && system.f_type != PIPEFS_MAGIC;
+                          ::statfs(path.c_str(), &system) == 0 && system.f_type != kPipeFileSystem;
   const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | (named_pipe ? O_NONBLOCK : 0));
   if (!named_pipe || fd < 0) return fd;
   pollfd news{fd, POLLIN, 0};

@@ -3,6 +3,7 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/groups.h"
 #include "frontend/cue/eval/tables.h"
+#include "ir/base/sizes.h"
 
 #include <llvm/ADT/DenseSet.h>
 
@@ -80,8 +81,8 @@ class PartSelector {
     const Data& key = *key_->constant;
     const Term* part = select(value.operands[0]);
     if (part == nullptr && !key.is(kString)) return nullptr;
-    const Label label = key.is(kString) ? cx_.syntax.regular(key.text())
-                                        : Label::index(static_cast<size_t>(key.number().to_int64().value_or(0)));
+    const Label label =
+        key.is(kString) ? cx_.syntax.regular(key.text()) : Label::index(to_size(key.number().to_int64().value_or(0)));
     Vertex* holder = settled(cx_, place);
     Vertex* arc = holder != nullptr ? find_or_define_arc(cx_, *holder, label) : nullptr;
     if (arc == nullptr) return part;

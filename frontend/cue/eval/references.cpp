@@ -15,6 +15,7 @@
 #include "frontend/cue/eval/schedule.h"
 #include "frontend/cue/eval/term.h"
 #include "frontend/cue/eval/unify.h"
+#include "ir/base/sizes.h"
 
 namespace pravo::cue {
 
@@ -226,8 +227,8 @@ Located resolve(Context& cx, const Conjunct& conjunct, Vertex& at) { return reso
 Located select_by_key(Context& cx, Vertex& base, const Term& key, SourceRange range, Vertex& at) {
   if (!is_constant(key)) return select_pending(cx, base, &key, range, at);
   const Data& name = *key.constant;
-  const Label label = name.is(kString) ? cx.syntax.regular(name.text())
-                                       : Label::index(static_cast<size_t>(name.number().to_int64().value_or(0)));
+  const Label label =
+      name.is(kString) ? cx.syntax.regular(name.text()) : Label::index(to_size(name.number().to_int64().value_or(0)));
   return select(cx, base, label, range, at);
 }
 

@@ -10,6 +10,7 @@
 #include "frontend/cue/policy/idle_rules.h"
 #include "frontend/cue/policy/schema_names.h"
 #include "frontend/cue/policy/violations.h"
+#include "ir/base/sizes.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 
@@ -27,7 +28,8 @@ struct ViolatedPlace {
 const Value* document_part(const Value& value, const PathStep& step) {
   if (step.kind != PathStep::Kind::Index)
     return value.kind() == ValueKind::Object ? value.find(step.name.view()) : nullptr;
-  return value.kind() == ValueKind::Tuple && step.index < value.length() ? &value.element(step.index) : nullptr;
+  return value.kind() == ValueKind::Tuple && step.index < value.length() ? &value.element(to_size(step.index))
+                                                                         : nullptr;
 }
 
 // The address of an entry that describes a resource; else empty.

@@ -8,6 +8,7 @@
 #include "frontend/cue/spec/arguments.h"
 #include "frontend/cue/spec/objects.h"
 #include "frontend/cue/spec/origins.h"
+#include "ir/base/sizes.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/program/cue_addresses.h"
 
@@ -43,7 +44,7 @@ std::optional<Type> type_of_part(const Type& type, const PathStep& step) {
   const bool is_index = step.kind == PathStep::Kind::Index;
   if (type.kind() == (is_index ? TypeKind::List : TypeKind::Map)) return type.element();
   if (type.kind() != (is_index ? TypeKind::Tuple : TypeKind::Object)) return std::nullopt;
-  const size_t position = is_index ? step.index : type.find(step.name.view());
+  const size_t position = is_index ? to_size(step.index) : type.find(step.name.view());
   return position < type.elements().size() ? std::optional(type.elements()[position]) : std::nullopt;
 }
 

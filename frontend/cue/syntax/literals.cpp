@@ -115,7 +115,8 @@ class StringDecoder {
   std::optional<uint32_t> digits(size_t count, int base) {
     const std::string_view text = source_.substr(at_, count);
     uint32_t value = 0;
-    const auto read = static_cast<size_t>(std::from_chars(text.begin(), text.end(), value, base).ptr - text.begin());
+    const auto read =
+        static_cast<size_t>(std::from_chars(text.data(), text.data() + text.size(), value, base).ptr - text.data());
     at_ += read;
     return read == count ? std::optional(value) : std::nullopt;
   }

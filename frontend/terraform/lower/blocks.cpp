@@ -7,6 +7,7 @@
 
 #include "frontend/terraform/load/json_blocks.h"
 #include "frontend/write_only_names.h"
+#include "ir/base/sizes.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/quirks.h"
@@ -370,7 +371,7 @@ void BodyLowering::check_missing(BodyBuild& build) {
     for (const BlockGroup& group : build.groups) {
       if (group.schema != &nested) continue;
       check_repeated(build, group);
-      last = body_.range(group.values[std::min<size_t>(nested.max_items, group.values.size() - 1)].id);
+      last = body_.range(group.values[std::min(to_size(nested.max_items), group.values.size() - 1)].id);
       for (size_t i = 0; i < group.values.size(); ++i) {
         const Inst* source = group.spread[i] ? &body_.inst(body_.operand(group.values[i].id, 0)) : nullptr;
         open |= source != nullptr && source->kind != OpKind::Tuple;

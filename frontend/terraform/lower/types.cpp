@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ir/base/sizes.h"
 #include "ir/value/convert.h"
 
 namespace pravo::lower {
@@ -186,7 +187,7 @@ std::optional<TypeId> Types::element(TypeId base, uint64_t index) {
   const Type& type = get(base);
   if (type.kind() != TypeKind::Tuple) return element(base);
   if (index >= type.elements().size()) return std::nullopt;
-  return intern(Type(type.elements()[index]));
+  return intern(Type(type.elements()[to_size(index)]));
 }
 
 std::optional<Types::Step> Types::iterate(TypeId base) {

@@ -73,7 +73,7 @@ class Types {
         hash = (hash ^ word) * 0x9E3779B97F4A7C15;
         hash ^= hash >> 29;
       }
-      return hash;
+      return static_cast<size_t>(hash);
     }
   };
 

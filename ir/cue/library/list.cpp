@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "ir/base/sizes.h"
 #include "ir/cue/library/core_packages.h"
 #include "ir/cue/operators.h"
 #include "ir/value/limits.h"
@@ -12,7 +13,8 @@ namespace list_package {
 namespace {
 
 Data part_of(const Data::List& elements, int64_t start, int64_t end) {
-  return Data::list(Data::List(elements.begin() + start, elements.begin() + end));
+  return Data::list(
+      Data::List(elements.begin() + static_cast<ptrdiff_t>(start), elements.begin() + static_cast<ptrdiff_t>(end)));
 }
 
 Result<Data> take(Arguments arguments) {
@@ -45,7 +47,7 @@ Result<Data> repeat(Arguments arguments) {
   // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): a list with elements is larger than its own node
   if (static_cast<uint64_t>(count) > kMaxSize / (unshared_size(arguments[0]) - sizeof(Data))) return too_large_value();
   Data::List out;
-  out.reserve(elements.size() * count);
+  out.reserve(elements.size() * to_size(count));
   for (; count > 0; --count) out.insert(out.end(), elements.begin(), elements.end());
   return Data::list(std::move(out));
 }

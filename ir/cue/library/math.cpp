@@ -1,4 +1,6 @@
 // The package math. As in `cue`, some functions compute in decimal and the others on 64-bit floats.
+#include <algorithm>
+#include <climits>
 #include <cmath>
 #include <numbers>
 
@@ -121,7 +123,7 @@ Result<Data> bessel(Arguments arguments) {
 Result<Data> load_exponent(Arguments arguments) {
   PRAVO_TRY(fraction, double_argument(arguments, 0));
   PRAVO_TRY(exponent, int64_argument(arguments, 1));
-  return float_value(std::scalbln(fraction, exponent));
+  return float_value(std::scalbn(fraction, static_cast<int>(std::clamp<int64_t>(exponent, INT_MIN, INT_MAX))));
 }
 
 Result<Data> binary_exponent(Arguments arguments) {

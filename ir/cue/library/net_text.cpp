@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ir/base/encoding.h"
+#include "ir/base/sizes.h"
 #include "ir/base/unicode.h"
 
 namespace pravo::cue {
@@ -49,7 +50,7 @@ std::optional<std::u32string> decode_punycode(std::string_view text) {
     point += (position + delta) / size;
     position = (position + delta) % size;
     if (point > 0x10FFFF) return std::nullopt;
-    points.insert(position, 1, static_cast<char32_t>(point));
+    points.insert(to_size(position), 1, static_cast<char32_t>(point));
     delta /= first ? 700 : 2;
     delta += delta / size;
     for (bias = 0; delta > 455; delta /= 35) bias += 36;

@@ -113,7 +113,8 @@ Result<Data> find_all(Arguments arguments) {
 // Empty if there is no such group.
 std::string_view group_text(std::string_view name, const Groups& groups, const Names& names) {
   size_t number = 0;
-  const bool numeric = std::from_chars(name.begin(), name.end(), number).ptr == name.end();
+  const char* end = name.data() + name.size();
+  const bool numeric = std::from_chars(name.data(), end, number).ptr == end;
   if (numeric && (name.front() != '0' || name.size() == 1))
     return number < groups.size() && name == std::to_string(number) ? groups[number] : "";
   for (size_t i = 0; i < groups.size(); ++i)

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "ir/base/sizes.h"
 #include "ir/base/unicode.h"
 #include "ir/cue/library/core_packages.h"
 #include "ir/cue/operators.h"
@@ -65,14 +66,14 @@ class RuneSet {
 Result<Data> byte_at(Arguments arguments) {
   const std::string& text = arguments[0].text();
   PRAVO_TRY(index, int64_argument(arguments, 1, 0, std::ssize(text) - 1));
-  return Data::integer(static_cast<unsigned char>(text[index]));
+  return Data::integer(static_cast<unsigned char>(text[to_size(index)]));
 }
 
 Result<Data> byte_slice(Arguments arguments) {
   const std::string& text = arguments[0].text();
   PRAVO_TRY(start, int64_argument(arguments, 1, 0, std::ssize(text)));
   PRAVO_TRY(end, int64_argument(arguments, 2, start, std::ssize(text)));
-  return Data::bytes(text.substr(start, end - start));
+  return Data::bytes(text.substr(to_size(start), to_size(end - start)));
 }
 
 Result<Data> runes(Arguments arguments) {

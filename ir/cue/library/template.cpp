@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 
+#include "ir/base/sizes.h"
 #include "ir/cue/library/format_packages.h"
 #include "ir/cue/library/template_parser.h"
 #include "ir/value/limits.h"
@@ -141,16 +142,17 @@ class Executor {
     const std::vector<std::string_view>& names = node.pipeline.variables;
     const size_t scope = variables_.size();
     for (int64_t i = 0; i < turns; ++i) {
-      if (auto error = spend(1 + (data.is(kStruct) ? fields[i]->first.size() / kBytesPerStep : 0))) return error;
-      const Datum element = data.is(kList)     ? Datum{data.elements()[i]}
-                            : data.is(kStruct) ? Datum{fields[i]->second}
-                            : data.is(kBytes)
-                                ? Datum{Data::integer(static_cast<uint8_t>(data.text()[i])), Datum::Origin::Byte}
-                                : Datum{Data::integer(i), range.origin};
+      if (auto error = spend(1 + (data.is(kStruct) ? fields[to_size(i)]->first.size() / kBytesPerStep : 0)))
+        return error;
+      const Datum element =
+          data.is(kList)     ? Datum{data.elements()[to_size(i)]}
+          : data.is(kStruct) ? Datum{fields[to_size(i)]->second}
+          : data.is(kBytes)  ? Datum{Data::integer(static_cast<uint8_t>(data.text()[to_size(i)])), Datum::Origin::Byte}
+                             : Datum{Data::integer(i), range.origin};
       // The pipeline has declared or assigned them, so they exist.
       if (!names.empty()) *find_variable(names.back()) = element;
       if (names.size() > 1)
-        *find_variable(names[0]) = {data.is(kStruct) ? Data::string(fields[i]->first) : Data::integer(i),
+        *find_variable(names[0]) = {data.is(kStruct) ? Data::string(fields[to_size(i)]->first) : Data::integer(i),
                                     Datum::Origin::Template};
       PRAVO_TRY(flow, run_nodes(node.body, element));
       variables_.resize(scope);

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/encoding.h"
+#include "ir/base/sizes.h"
 #include "ir/base/unicode.h"
 #include "ir/cue/encode.h"
 #include "ir/cue/library/float_text.h"
@@ -38,7 +39,7 @@ std::string upper_case(std::string text) {
 
 std::string character_text(int64_t c) {
   StrBuilder out;
-  append_utf8(out, c < 0 || c > 0x10FFFF || (c >= 0xD800 && c < 0xE000) ? 0xFFFD : c);
+  append_utf8(out, c < 0 || c > 0x10FFFF || (c >= 0xD800 && c < 0xE000) ? 0xFFFD : static_cast<uint32_t>(c));
   return std::string(out.view());
 }
 
@@ -163,7 +164,7 @@ class Printer {
     const std::string sign = verb.sign(value < 0);
     if (const int64_t missing = verb.width - std::ssize(sign) - std::ssize(digits);
         verb.zero && !verb.minus && missing > 0)
-      digits.insert(0, missing, '0');
+      digits.insert(0, to_size(missing), '0');
     pad(sign + digits, verb);
   }
 
@@ -242,7 +243,7 @@ class FormatReader {
   bool read_position() {
     if (!skip('[')) return true;
     reordered_ = true;
-    next_ = static_cast<size_t>(read_digits() - 1);
+    next_ = to_size(read_digits() - 1);
     return skip(']') && next_ < operands_.size();
   }
 

@@ -220,7 +220,8 @@ class Reader {
         return std::nullopt;
       return days;
     }
-    const unsigned month = month_ == kAbsent ? 1 : month_, day = day_ == kAbsent ? 1 : day_;
+    const auto month = static_cast<unsigned>(month_ == kAbsent ? 1 : month_);
+    const auto day = static_cast<unsigned>(day_ == kAbsent ? 1 : day_);
     if (day < 1 || day > days_in(month, year_)) return std::nullopt;
     return days_from_civil(year_, month, day);
   }

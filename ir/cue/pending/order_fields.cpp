@@ -1,5 +1,7 @@
 #include "ir/cue/pending/order_fields.h"
 
+#include "ir/base/sizes.h"
+
 #include <algorithm>
 #include <set>
 #include <unordered_map>
@@ -16,7 +18,7 @@ class LabelGraph {
       if (!nodes[i].is(kList) || nodes[i].elements().size() != 2 || !nodes[i].elements()[1].is(kList)) continue;
       bool chained = false;
       for (const Data& successor : nodes[i].elements()[1].elements()) {
-        const auto next = static_cast<size_t>(successor.is(kInt) ? successor.number().to_int64().value_or(-1) : -1);
+        const auto next = to_size(successor.is(kInt) ? successor.number().to_int64().value_or(-1) : -1);
         chained |= next == i;
         if (next != i && next < nodes.size()) link(2 * i + 1, 2 * next);
       }

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/sizes.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/eval/operators.h"
 #include "ir/program/cue_addresses.h"
@@ -165,7 +166,7 @@ std::optional<Value> StateEffects::collection(ModuleInstance& module, uint32_t r
     if (counted && instance.key.kind == InstanceKey::Kind::Number) {
       if (instance.key.number > kMaxIndex) return out;
       // Of an instance that is missing in between nothing is known.
-      elements.resize(instance.key.number, Value::unknown());
+      elements.resize(to_size(instance.key.number), Value::unknown());
       elements.push_back(decode(*known, instance, info));
     } else if (!counted && instance.key.kind == InstanceKey::Kind::String) {
       entries.emplace_back(instance.key.text, decode(*known, instance, info));

@@ -6,6 +6,7 @@
 
 #include "frontend/files/file_system.h"
 #include "frontend/files/files.h"
+#include "ir/base/sizes.h"
 
 namespace pravo::driver {
 
@@ -38,7 +39,7 @@ std::optional<std::vector<std::string>> parse_git_index(const std::string& bytes
     if ((flags & kExtended) != 0) at += 2;
     const uint64_t dropped = version == 4 ? read_dropped_length(data, at) : path.size();
     if (dropped > path.size()) return std::nullopt;
-    path.erase(path.size() - dropped).append(data.getCStrRef(&at));
+    path.erase(path.size() - to_size(dropped)).append(data.getCStrRef(&at));
     if (path.empty() || std::min(path.size(), kLengthMask) != (flags & kLengthMask)) return std::nullopt;
     if (version < 4) at = start + (at - start + 7) / 8 * 8;
     paths.push_back(path);
