@@ -13,6 +13,7 @@ import os
 import pathlib
 import queue
 import re
+import shutil
 import subprocess
 import tempfile
 import threading
@@ -74,8 +75,14 @@ def write_files(directory, files):
         path.write_bytes(text.encode())
 
 
+def server_command():
+    """PRAVOC_LSP names the script of the WebAssembly server. A test may give that server a PATH without Node.js."""
+    script = os.environ.get("PRAVOC_LSP")
+    return [shutil.which("node"), script, "lsp"] if script else [os.environ["PRAVOC"], "lsp"]
+
+
 class Client:
-    def __init__(self, directory, folders=(".",), capabilities=None, initialize=True, env=None, **options):
+    def __init__(self, directory, folders=(".",), capabilities=None, initialize=True, env=None, command=None, **options):
         self.directory = pathlib.Path(directory)
         self.texts = {}  # of the open documents
         self.versions = {}
@@ -87,7 +94,7 @@ class Client:
         self._responses = {}
         self._incoming = queue.Queue()
         self._stderr = tempfile.TemporaryFile()
-        self.process = subprocess.Popen([os.environ["PRAVOC"], "lsp"], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+        self.process = subprocess.Popen(command or server_command(), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                         stderr=self._stderr, env=env)
         threading.Thread(target=self._read, daemon=True).start()
         if initialize:

@@ -19,7 +19,7 @@
 #include "runtime/plugins.h"
 #include "runtime/provider/own_providers.h"
 #include "runtime/provider/plugin/reattach.h"
-#include "tools/driver/check/schemas.h"
+#include "tools/driver/compile/installed_providers.h"
 #include "tools/driver/install/start_providers.h"
 #include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/commands/compare.h"

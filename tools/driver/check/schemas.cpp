@@ -3,8 +3,10 @@
 #include "ir/schema/builtin_schemas.h"
 #include "ir/schema/schema_index.h"
 #include "runtime/provider/schema_file.h"
+#include "tools/driver/check/exported_schemas.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/compile/installed_providers.h"
 
 namespace pravo::driver {
 
@@ -16,6 +18,7 @@ std::unique_ptr<SchemaSource> root_schemas(const std::string& directory, const E
   if (installed_providers.kept_schemas != nullptr)
     all->add(installed_providers.kept_schemas(directory, environment,
                                               dialect ? *dialect : directory_dialect(directory, environment)));
+  all->add(exported_schemas(directory, environment));
   return all;
 }
 

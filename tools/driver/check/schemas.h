@@ -1,5 +1,6 @@
 // What `check` and the editor know of the providers of a root, without starting one. In order of precedence:
-//   1. files given with `-schemas`, and installed providers: exact, so arguments are checked against them;
+//   1. files given with `-schemas`, installed providers and exported_schemas.h: exact, so arguments are checked by
+//   them;
 //   2. the built-in providers (tools/driver/compile/assumed_schemas.h): they only tell which values are sensitive;
 //   3. the index (ir/schema/schema_index.h): partial, so it causes warnings only.
 // A caller passes the first to compile_loaded(), which applies the other two.
@@ -14,19 +15,8 @@
 #include "ir/base/dialect.h"
 #include "ir/base/environment.h"
 #include "ir/schema/schema.h"
-#include "runtime/provider/provider.h"
 
 namespace pravo::driver {
-
-struct Compilation;
-
-// What a program that can start providers lends to `check` and the editor. The static half alone has neither.
-struct InstalledProviders {
-  std::unique_ptr<SchemaSource> (*kept_schemas)(std::string directory, const Environment&, Dialect) = nullptr;
-  provider::Registry (*start)(Compilation&) = nullptr;
-};
-// The program sets it once, before any work.
-inline InstalledProviders installed_providers;
 
 // For CompileOptions::schemas. Not thread safe, and it remembers its answers: make a new one after `init`.
 // Without `dialect`, that of the directory is detected.

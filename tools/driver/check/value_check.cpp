@@ -13,10 +13,10 @@
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "runtime/validate/validate.h"
-#include "tools/driver/check/schemas.h"
 #include "tools/driver/check/uncertain_errors.h"
 #include "tools/driver/check/value_findings.h"
 #include "tools/driver/check/value_sets.h"
+#include "tools/driver/compile/installed_providers.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/secrets/find_sources.h"
 

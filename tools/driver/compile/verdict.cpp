@@ -19,6 +19,7 @@
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/compile/installed_providers.h"
 #include "tools/driver/compile/unseen_uses.h"
 
 namespace pravo::driver {
@@ -205,6 +206,9 @@ void apply_verdicts(Compilation& c) {
     const Verdict verdict = verdict_of(d, c);
     if (!verdict.severity || follow_ups.contains(d) || unseen.may_use(d) || is_repeated(d)) return false;
     reword(d, c);
+    constexpr std::string_view kOwnInit = "`pravoc init`";
+    if (const size_t at = d.help.find(kOwnInit); at != std::string::npos && c.is_terraform())
+      d.help.replace(at, kOwnInit.size(), init_command(c.dialect.dialect));
     // Its callers report the errors that it has as a module, too.
     d.severity = facts.is_also_called ? std::max(*verdict.severity, Severity::Warning) : *verdict.severity;
     d.doubt = d.severity == verdict.severity ? verdict.doubt : Doubt::None;

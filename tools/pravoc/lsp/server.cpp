@@ -12,13 +12,14 @@
 #include "tools/pravoc/lsp/diagnostics.h"
 #include "tools/pravoc/lsp/formatting.h"
 #include "tools/pravoc/lsp/query_requests.h"
+#include "tools/pravoc/lsp/schema_loader.h"
 #include "tools/pravoc/lsp/uri.h"
 
 namespace pravo::lsp {
 
 namespace {
 
-enum class LogLevel : uint8_t { Error = 1, Warning = 2 };
+enum class LogLevel : uint8_t { Error = 1, Warning = 2, Info = 3 };
 
 // Longer than the gap between two keystrokes of a word.
 constexpr std::chrono::milliseconds kTypingPause{300};
@@ -54,11 +55,25 @@ class LanguageServer {
     const CancelFlag& cancel = inbox_.interrupted();
     if (stale_) return analyze(cancel, driver::Pace::Keystroke);
     analyze(cancel, driver::Pace::Pause);
-    if (cancel || workspace_.renew_snapshot(&cancel)) return;
+    if (cancel || attend_to_schemas() || workspace_.renew_snapshot(&cancel)) return;
     // Marks flow between files, and the hints that were sent during typing may lack the latest edits.
     if (std::exchange(hints_stale_, false) && shows_hints_ && client_.refreshes_hints)
       request("workspace/inlayHint/refresh", {});
     if (!partial_) pause_.reset();
+  }
+
+  // False if there was nothing to do.
+  bool attend_to_schemas() {
+    std::optional<SchemaLoader::Step> step;
+    guarded([&] { step = schemas_.step(); });
+    if (!step) return false;
+    if (!step->advice.empty())
+      notify("window/showMessage", {{"type", static_cast<int>(LogLevel::Info)}, {"message", step->advice}});
+    if (!step->changed_path.empty()) {
+      workspace_.changed_on_disk(step->changed_path);
+      stale_ = hints_stale_ = true;
+    }
+    return true;
   }
 
   void handle(Job& job) {
@@ -148,6 +163,7 @@ class LanguageServer {
     for (const std::string& folder : folders) workspace_.add_folder(folder);
     client_ = read_client_capabilities(member(params, "capabilities"));
     shows_all_notes_ = member(params, "initializationOptions.allNotes") == true;
+    if (member(params, "initializationOptions.loadSchemas") == true) schemas_.allow_programs();
     phase_ = Phase::Running;
     return {{"capabilities", server_capabilities(client_)},
             {"serverInfo", {{"name", "pravoc"}, {"version", PRAVO_VERSION}}}};
@@ -193,6 +209,7 @@ class LanguageServer {
   void note_disk_change(const std::string& path) {
     if (path.find("/.git/") != std::string::npos) return;
     workspace_.changed_on_disk(path);
+    schemas_.changed_on_disk(path);
   }
 
   void analyze(const CancelFlag& cancel, driver::Pace pace) {
@@ -203,6 +220,7 @@ class LanguageServer {
       const driver::WorkspaceAnalysis analysis = workspace_.analyze(&cancel, pace);
       for (const std::string& failure : analysis.failures) log(LogLevel::Error, failure);
       for (const auto& entry : analysis.changed) unpublished_.insert(entry.first);
+      schemas_.set_roots(analysis.uninstalled);
       stale_ = changed && analysis.cancelled;
       partial_ = analysis.partial;
       if (!analysis.cancelled) publish_changes();
@@ -255,6 +273,7 @@ class LanguageServer {
   Documents documents_{workspace_, client_};
   Languages languages_ = make_languages(workspace_);
   std::vector<editor::Queries*> abandoned_;
+  SchemaLoader schemas_;
 
   bool stale_ = false;                            // something has changed since the last analysis
   std::set<std::string> touched_;                 // documents that were opened, edited or closed since then

@@ -13,6 +13,7 @@
 #include "ir/program/target.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/installed_providers.h"
 #include "tools/pravoc/report/check_listing.h"
 
 namespace pravo::cli {
@@ -32,11 +33,12 @@ std::string unchecked_providers_text(const driver::CheckResult& result) {
   }
   std::string out;
   if (!indexed.empty())
-    out += fmt::format("Resource arguments were not fully checked for {}: only the built-in index is available.{}\n",
-                       fmt::join(indexed, ", "), unknown.empty() ? " Run `pravoc init`." : "");
+    out +=
+        fmt::format("Resource arguments were not fully checked for {}: only the built-in index is available.{}\n",
+                    fmt::join(indexed, ", "), unknown.empty() ? fmt::format(" Run {}.", commands_for_schemas()) : "");
   if (unknown.empty()) return out;
-  out += fmt::format("Resource arguments were not checked for {}: no schema is available. Run `pravoc init`.\n",
-                     fmt::join(unknown, ", "));
+  out += fmt::format("Resource arguments were not checked for {}: no schema is available. Run {}.\n",
+                     fmt::join(unknown, ", "), commands_for_schemas());
   if (std::ranges::count(result.findings, diag::SecretStaysInState.kind, &driver::Finding::kind) > 0)
     out += "With the schemas, `check` may also find write-only arguments for the stored secrets.\n";
   return out;
@@ -48,8 +50,9 @@ std::string unchecked_modules_text(const driver::CheckResult& result) {
     if (finding.kind == diag::ModuleNotInstalled.kind)
       for (const driver::FindingRoot& root : finding.roots) roots.insert(root.directory);
   if (roots.empty()) return {};
-  return fmt::format("Remote modules were not checked{}: they are not installed. Run `pravoc get`.\n",
-                     result.roots.size() > 1 ? " in " + counted_noun(roots.size(), "configuration") : "");
+  return fmt::format("Remote modules were not checked{}: they are not installed. Run {}.\n",
+                     result.roots.size() > 1 ? " in " + counted_noun(roots.size(), "configuration") : "",
+                     driver::has_own_init() ? "`pravoc get`" : "`terraform get` or `tofu get`");
 }
 
 std::string unchecked_units_text(const driver::CheckResult& result) {
@@ -57,7 +60,8 @@ std::string unchecked_units_text(const driver::CheckResult& result) {
   const bool are_all_remote = result.unfetched_units == result.unchecked_units.size();
   return fmt::format(
       "Terragrunt units that were not checked: {} of {}. {}\n", result.unchecked_units.size(), result.units,
-      are_all_remote ? "Run `pravoc init DIR/...` to fetch their sources."
+      result.unfetched_units > 0 && !driver::has_own_init() ? "Only pravoc for Linux fetches remote sources."
+      : are_all_remote                                      ? "Run `pravoc init DIR/...` to fetch their sources."
       : result.unfetched_units > 0
           ? fmt::format("`pravoc init DIR/...` fetches the sources of {}.", result.unfetched_units)
           : fmt::format("The source is computed, missing or has errors in {}.", some_of(result.unchecked_units)));
@@ -80,6 +84,11 @@ std::string stopped_roots_text(const driver::CheckResult& result) {
 }
 
 }  // namespace
+
+std::string_view commands_for_schemas() {
+  return driver::has_own_init() ? "`pravoc init`"
+                                : "`terraform init` or `tofu init`, and then `pravoc check -load-schemas`";
+}
 
 std::string check_limits_text(const driver::CheckResult& result) {
   std::string out = stopped_roots_text(result);

@@ -10,4 +10,7 @@ namespace pravo::cli {
 // Empty if everything was checked.
 std::string check_limits_text(const driver::CheckResult& result);
 
+// What the user of this program has to run for exact schemas.
+std::string_view commands_for_schemas();
+
 }  // namespace pravo::cli

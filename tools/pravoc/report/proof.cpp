@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 
 #include "ir/schema/builtin_schemas.h"
+#include "tools/driver/compile/installed_providers.h"
+#include "tools/pravoc/report/check_limits.h"
 #include "tools/pravoc/report/render_json.h"
 #include "tools/pravoc/report/render_text.h"
 
@@ -75,7 +77,8 @@ GapText describe_gap(const ProofGap& gap) {
 
 std::string gaps_text(const passes::Proof& proof) {
   if (proof.gaps.empty()) return {};
-  std::string out = "The proof could not see the following; run `pravoc init` to include it:\n";
+  std::string out =
+      fmt::format("The proof could not see the following. To include it, run {}:\n", commands_for_schemas());
   for (const ProofGap& gap : proof.gaps) out += fmt::format("  - {}\n", printable(describe_gap(gap).description));
   return out + '\n';
 }

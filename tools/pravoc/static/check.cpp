@@ -17,9 +17,10 @@
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/check_run.h"
 #include "tools/driver/check/common_causes.h"
+#include "tools/driver/check/exported_schemas.h"
 #include "tools/driver/check/find_roots.h"
 #include "tools/driver/check/gate.h"
-#include "tools/driver/check/schemas.h"
+#include "tools/driver/compile/installed_providers.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/environment_option.h"
@@ -43,6 +44,7 @@ struct CheckFlags {
   Listing listing;
   std::string fail_on;
   bool no_tests = false;
+  bool load_schemas = false;
   std::vector<std::string> schema_files;
 };
 
@@ -57,6 +59,16 @@ bool read_schema_files(const CheckFlags& options, std::vector<std::shared_ptr<Sc
     }
     out.push_back(std::move(source));
   }
+  return true;
+}
+
+bool load_schemas(const std::vector<std::string>& directories, Session& session) {
+  for (const std::string& directory : directories)
+    if (const std::string fault = driver::export_schemas(directory, Environment()).fault; !fault.empty()) {
+      report_error(session, diag::SchemasNotLoaded.kind,
+                   fmt::format("cannot load the schemas of `{}`: {}", printable(directory), fault));
+      return false;
+    }
   return true;
 }
 
@@ -92,6 +104,7 @@ std::optional<driver::CheckRequest> make_check_request(const CheckFlags& flags, 
       report_error(session, diag::EnvironmentNotSelected.kind, std::move(fault));
       return std::nullopt;
     }
+  if (flags.load_schemas && !load_schemas(request.roots.directories, session)) return std::nullopt;
   request.root.shares_tags = request.roots.from_pattern || request.roots.directories.size() > 1;
   request.excerpts = flags.json              ? driver::Excerpts::Lines
                      : flags.listing.compact ? driver::Excerpts::None
@@ -192,6 +205,9 @@ void add_check_command(CLI::App& app, Session& session) {
                    "Read provider schemas from this output file of `providers schema -json`; may be repeated")
       ->type_name("FILE")
       ->allow_extra_args(false);
+  command->add_flag("--load-schemas", options->load_schemas,
+                    "Let `terraform` or `tofu` print the schemas of the providers that it has installed, and keep them "
+                    "for later checks and for the editor");
   command->add_flag("--no-tests", options->no_tests, "Do not read test files (*.tftest.hcl)");
   command->add_flag("--query", options->root.queries, "Also read query files (*.tfquery.hcl)");
   command
@@ -209,7 +225,7 @@ void add_check_command(CLI::App& app, Session& session) {
       throw CLI::ValidationError("-diff needs `-format text`");
     if (options->fix.diff && options->output.update_baseline)
       throw CLI::ValidationError("-diff writes nothing, so it cannot be used with -update-baseline");
-    if (options->root.ask_providers && driver::installed_providers.start == nullptr)
+    if (options->root.ask_providers && !driver::has_own_init())
       throw CLI::ValidationError("-providers needs pravoc for Linux, or its container image");
     options->root.variables = variables.values();
     run_check(*options, session);

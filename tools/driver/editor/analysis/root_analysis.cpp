@@ -7,12 +7,38 @@
 #include "frontend/files/file_system.h"
 #include "frontend/terraform/load/file_names.h"
 #include "ir/base/isolation.h"
+#include "ir/diagnostics/commands.h"
+#include "ir/program/target.h"
+#include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/common_causes.h"
+#include "tools/driver/check/exported_schemas.h"
+#include "tools/driver/compile/installed_providers.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/incremental_check.h"
 #include "tools/driver/editor/analysis/syntax_check.h"
 
 namespace pravo::driver {
+
+namespace {
+
+// Takes the installed providers out of `missing`, and returns the note about them.
+std::optional<Finding> note_installed_providers(const std::string& root, std::vector<std::string>& missing) {
+  if (missing.empty()) return std::nullopt;
+  std::vector<std::string> names;
+  for (const std::string& address : exportable_providers(root, Environment()))
+    if (std::erase(missing, address) + std::erase(missing, in_other_registry(address)) > 0)
+      names.emplace_back(provider_shorthand(address));
+  if (names.empty()) return std::nullopt;
+  Finding note(diag::SchemasNotLoaded.kind);
+  note.severity = Severity::Note;
+  note.category = FindingClass::Unchecked;
+  note.message = fmt::format("arguments are not fully checked for {}: no schema is loaded", choices({}, names));
+  note.help =
+      has_own_init() ? "run `pravoc init`, or `pravoc check -load-schemas`" : "run `pravoc check -load-schemas`";
+  return note;
+}
+
+}  // namespace
 
 RootAnalysis::RootAnalysis(AnalysisTarget target) : target_(std::move(target)) {}
 RootAnalysis::~RootAnalysis() = default;
@@ -102,6 +128,10 @@ CheckEffort RootAnalysis::check_in_full(const DocumentTexts& documents, std::set
     all.push_back(builder.make(diagnostic));
   }
   merge_common_causes(all, false);
+  uninstalled_.clear();
+  for (const auto& provider : providers_without_schema(*check.root)) uninstalled_.push_back(provider.first);
+  if (std::optional<Finding> note = note_installed_providers(target_.root, uninstalled_))
+    all.push_back(*std::move(note));
   FindingsByFile found;
   for (Finding& finding : all) found[finding.location.path].push_back(std::move(finding));
   add_files_with_findings(touched);

@@ -62,6 +62,8 @@ class RootAnalysis {
   std::vector<Finding> findings(const std::string& path) const;
   // Whether findings() has the advice on this file, and the root module holds it or a link of that name to it.
   bool has_own_file(const std::string& path) const;
+  // The addresses of the providers that are neither installed nor have a schema.
+  const std::vector<std::string>& uninstalled() const { return uninstalled_; }
   void add_files_with_findings(std::set<std::string>& out) const;
 
  private:
@@ -78,6 +80,7 @@ class RootAnalysis {
   FileAccesses inputs_;
   std::unique_ptr<incremental::IncrementalCheck> incremental_;  // null: it cannot be sliced
   std::set<std::string> edited_;
+  std::vector<std::string> uninstalled_;
   size_t bytes_ = 0;  // of the sources of the last full check
   Due due_ = Due::Now;
   bool stale_ = true;  // `incremental_` has missed a change

@@ -390,6 +390,7 @@ WorkspaceAnalysis Workspace::analyze(const CancelFlag* cancel, Pace pace) {
   out.partial = std::ranges::any_of(state.analyses, [](const auto& entry) { return entry.second.is_due(Pace::Pause); });
   // The roots that were not reached have positions in an older text.
   if (!out.cancelled) state.publish(out);
+  for (const auto& [target, analysis] : state.analyses) out.uninstalled[target.root] = analysis.uninstalled();
   out.failures = std::exchange(state.failures, {});
   return out;
 }

@@ -48,6 +48,8 @@ struct WorkspaceAnalysis {
   std::map<std::string, std::vector<Finding>> changed;
   // Internal errors, one sentence each. Such a root has no findings until it is edited again.
   std::vector<std::string> failures;
+  // For each root of the open documents, the providers that are neither installed nor have a schema.
+  std::map<std::string, std::vector<std::string>> uninstalled;
   bool cancelled = false;  // the next call continues
   bool partial = false;    // full checks are left for a pause
 };

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/driver/compile/installed_providers.h"
 #include "tools/driver/editor/analysis/workspace.h"
 #include "tools/driver/editor/provider_docs.h"
 #include "tools/driver/editor/terraform/functions.h"
@@ -294,7 +295,7 @@ std::string documentation(Resolver& resolver, const Shape& owner, const Member& 
   } else if (const Module* writer = resolver.state_writer(owner)) {
     text = remote_output_text(resolver.project(), *writer, member.name);
   } else if (is_uninstalled_output(owner)) {
-    text = "An output of a module that is not installed. Run `pravoc init`.";
+    text = "An output of a module that is not installed. Run " + driver::init_command() + ".";
   } else if (member.shape.kind == Kind::Declarations && !member.shape.prefix.empty()) {
     if (const SchemaBlock* block = resolver.resource(owner.module, member.shape.declared, member.name, "").block) {
       text = member.shape.declared == Declared::Data ? "A data source" : "A resource type";

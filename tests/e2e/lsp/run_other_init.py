@@ -1,0 +1,146 @@
+#!/usr/bin/env python3
+# ctest-labels: terraform
+"""After `terraform init` or `tofu init`, `check` and the editor use its modules, and on request its providers' schemas."""
+import json
+import os
+import shutil
+import subprocess
+import unittest
+
+from harness import Case, built, peers
+from lsp_client import Client
+
+# The program that has no `init` of its own.
+STATIC = os.environ.get("PRAVOC_LSP") or built("PRAVOC_STATIC")
+ROOT = """terraform {
+  required_providers {
+    postgresql = { source = "cyrilgdn/postgresql" }
+  }
+  backend "http" {}
+}
+resource "postgresql_database" "shop" {
+  name = "shop"
+  ownr = "app"
+}
+"""
+SECRET = "hunter2-Zq81x"
+
+
+class AfterTerraform(Case):
+    providers = ("postgresql",)
+    other = "terraform"
+
+    def setUp(self):
+        super().setUp()
+        self.project.program = STATIC
+        self.project.write(ROOT)
+        # It logs each start, with its environment.
+        self.log = self.home / "starts"
+        self.project.write(f"../bin/{self.other}", f'#!/bin/sh\n(echo "start $*"; env) >>{self.log}\n'
+                           f'[ "$2" != version ] || echo "$RELEASE"\nexec {peers.program(self.other)} "$@"\n')
+        (self.home / "bin" / self.other).chmod(0o755)
+        self.project.environment |= {"PATH": f"{self.home}/bin:{os.environ['PATH']}", "TF_VAR_token": SECRET}
+
+    def init(self):
+        self.project.run("init", "-backend=false", program=peers.program(self.other))
+
+    def exports(self):
+        return self.log.read_text().count("providers schema") if self.log.exists() else 0
+
+    def client(self, **options):
+        client = self.enterContext(Client(self.project.path, env=self.project.environment, **options))
+        client.open("main.tf")
+        return client
+
+    def wait(self, client, condition):
+        while not condition():
+            client.receive()
+
+    def codes(self, client):
+        return [one["code"] for one in client.diagnostics.get("main.tf", [])]
+
+    def messages(self, client):
+        return [one["params"]["message"] for one in client.received if one["method"] == "window/showMessage"]
+
+    def test_check_loads_once_and_only_on_request(self):
+        self.init()
+        self.project.says("check", "not fully checked", "cyrilgdn/postgresql", "pravoc check -load-schemas")
+        self.assertFalse(self.log.exists())
+        files = sorted(self.project.path.rglob("*"))
+        for command in ("check -load-schemas", "check -load-schemas", "check"):
+            self.project.says(command, "`ownr`", "[unknown-argument]", code=1)
+        self.project.says("check", "[unknown-argument]", code=1, program=built("PRAVOC"))
+        self.assertEqual((self.exports(), sorted(self.project.path.rglob("*"))), (1, files))
+        self.assertNotIn(SECRET, self.log.read_text())
+        # Another clone with the same lock file needs no `init`.
+        shutil.rmtree(self.project.path / ".terraform")
+        self.project.says("check", "[unknown-argument]", code=1)
+
+    def test_the_cache_follows_the_lock_file_and_the_program(self):
+        self.init()
+        self.project.run("check", "-load-schemas", code=1)
+        self.project.run("check", "-load-schemas", code=1, RELEASE="a later one")
+        self.assertEqual(self.exports(), 2)
+        [export] = self.home.glob("cache/exported/*.json")
+        export.write_text(export.read_text()[:1000])
+        self.project.says("check", "only the built-in index")
+        self.project.says("check -load-schemas", "[unknown-argument]", code=1, RELEASE="a later one")
+        lock = self.project.read(".terraform.lock.hcl")
+        for old, new in (('"1.26.0"', '"1.25.0"'), ("hashes = [", 'hashes = [\n    "h1:%s=",' % ("A" * 43))):
+            self.project.write(".terraform.lock.hcl", lock.replace(old, new))
+            self.project.says("check", "only the built-in index")
+
+    def test_failures_say_why(self):
+        self.init()
+        self.project.says("check -load-schemas", "PRAVO_CACHE_DIR", code=1, PRAVO_CACHE_DIR="")
+        lock = self.project.read(".terraform.lock.hcl")
+        start = lock.index("h1:") + 3
+        self.project.write(".terraform.lock.hcl", lock[:start] + "AAAA" + lock[start + 4:])
+        self.project.says("check -load-schemas", "checksum", "[schemas-not-loaded]", code=1)
+        self.assertEqual(list(self.home.glob("cache/exported/*")), [])
+        (self.home / "bin" / self.other).unlink()
+        (self.home / "bin/node").symlink_to(shutil.which("node") or "/missing")
+        self.project.says("check -load-schemas", f"program `{self.other}` not found", code=1, PATH=f"{self.home}/bin")
+
+    def test_installed_modules_are_used(self):
+        self.project.write({"../module/main.tf": 'variable "size" {}\noutput "size" { value = var.size }\n',
+                            "main.tf": f'module "m" {{\n  source = "git::file://{self.home}/module"\n  size = 1\n}}\n'})
+        for command in ("init -q", "add .", "-c user.name=a -c user.email=a@example.com commit -qm first"):
+            subprocess.run(["git", *command.split()], cwd=self.home / "module", check=True)
+        self.project.says("check", "Run `terraform get` or `tofu get`", "run `terraform init`")
+        self.project.run("get", program=peers.program(self.other))
+        self.project.write(self.project.read("main.tf").replace("size", "sise"))
+        found = [one["code"] for one in self.project.json("check", "-json", code=1)["diagnostics"]]
+        self.assertNotIn("module-not-installed", found)
+        self.assertIn("`sise`", json.dumps(self.client().settle()["main.tf"]))
+
+    def test_the_editor_loads_when_allowed(self):
+        client = self.client(loadSchemas=True)
+        self.wait(client, lambda: self.messages(client))
+        self.assertRegex(self.messages(client)[0], "no schema for `.*cyrilgdn/postgresql`.*init`")
+        self.init()
+        client.changed_on_disk(".terraform.lock.hcl")
+        self.wait(client, lambda: self.codes(client) == ["unknown-argument"])
+        client.replace("main.tf", "ownr", "owner")
+        self.assertIn("owns the database", client.ask("hover", "main.tf", "own|er")["contents"]["value"])
+        self.assertEqual((len(self.messages(client)), self.exports()), (1, 1))
+
+    def test_otherwise_the_editor_gives_one_hint(self):
+        self.init()
+        client = self.client()
+        client.open("other.tf", 'resource "postgresql_role" "app" { name = "app" }\n')
+        hints = [one for found in client.settle().values() for one in found if one["code"] == "schemas-not-loaded"]
+        self.assertEqual([hint["severity"] for hint in hints], [3])
+        self.assertIn("-load-schemas" if os.environ.get("PRAVOC_LSP") else "`pravoc init`", hints[0]["message"])
+        self.assertFalse(self.log.exists())
+        self.project.run("check", "-load-schemas", code=1)
+        client.save("main.tf")
+        self.wait(client, lambda: self.codes(client) == ["unknown-argument"])
+
+
+class AfterOpenTofu(AfterTerraform):
+    other = "tofu"
+
+
+if __name__ == "__main__":
+    unittest.main(warnings="ignore")

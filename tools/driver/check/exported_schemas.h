@@ -1,0 +1,28 @@
+// Schemas of providers that `terraform init` or `tofu init` has installed. That program prints them once, and the
+// user's cache keeps them under each provider's entry of the lock file (docs/decisions/exported-schemas.md).
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "ir/base/environment.h"
+#include "ir/schema/schema.h"
+
+namespace pravo::driver {
+
+// Those in the cache. It starts no program.
+std::unique_ptr<SchemaSource> exported_schemas(std::string directory, Environment environment);
+
+// The addresses of the root's providers that are both locked and installed.
+std::vector<std::string> exportable_providers(const std::string& directory, const Environment& environment);
+
+struct SchemaExport {
+  bool has_news = false;
+  std::string fault;  // of the first provider that has failed; empty if none has
+};
+
+// Fills the cache for those providers. This runs executables of the checkout, so the user must have asked for it.
+SchemaExport export_schemas(const std::string& directory, const Environment& environment);
+
+}  // namespace pravo::driver
