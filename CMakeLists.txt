@@ -18,7 +18,11 @@ add_custom_target(pravo_generated_headers)
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/tools/cmake")
 include(PravoToolchain)
-include(PravoDependencies)
+if(EMSCRIPTEN)
+  include(tools/wasm/Toolchain.cmake)
+else()
+  include(PravoDependencies)
+endif()
 include(PravoAntlr)
 include(PravoOps)
 include(PravoCatalogue)
@@ -53,6 +57,10 @@ pravo_layer(static FOLDER tools/pravoc STATIC_PART
   PUBLIC pravo_driver_static pravo::cli11 pravo::json)
 pravo_tool(pravoc-static
   LIBRARIES pravo_static)
+if(EMSCRIPTEN)
+  include(tools/wasm/Program.cmake)
+  return()
+endif()
 
 include(PravoReviewPage)
 include(PravoPlugins)

@@ -6,11 +6,14 @@ find_package(Python3 COMPONENTS Interpreter REQUIRED)
 execute_process(COMMAND "${Python3_EXECUTABLE}" -c "import sys; print(sys.executable, end='')"
   OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
 
+cmake_path(REPLACE_FILENAME PROJECT_BINARY_DIR wasm/bin/pravoc.js OUTPUT_VARIABLE wasm_program)
 set(test_environment
   "PRAVOC=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE:pravoc>>"
   "PRAVOC_WITH_TEST_PROVIDER=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE_DIR:pravoc>/pravoc_with_test_provider>"
   "FAKE_PLUGIN=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE_DIR:pravoc>/terraform-provider-fake>"
   "PRAVOC_PROVIDER=$<$<TARGET_EXISTS:pravoc-provider>:$<TARGET_FILE:pravoc-provider>>"
+  "PRAVOC_STATIC=$<TARGET_FILE:pravoc-static>"
+  "PRAVOC_WASM=${wasm_program}"
   "PRAVO_SOURCE_DIR=${PROJECT_SOURCE_DIR}"
   "PRAVO_BINARY_DIR=${PROJECT_BINARY_DIR}"
   "UBSAN_OPTIONS=print_stacktrace=1:halt_on_error=1"
@@ -32,7 +35,7 @@ endif()
 # pravo_test(NAME LABELS TIMEOUT COMMAND...). The launcher reports a test that skipped a part as skipped, or as failed in CI.
 # A test whose labels name no tier is a core test.
 function(pravo_test name labels timeout)
-  if(NOT labels MATCHES "(^|;)(core|terraform|services|soak|lint)(;|$)")
+  if(NOT labels MATCHES "(^|;)(core|terraform|wasm|services|soak|lint)(;|$)")
     list(APPEND labels core)
   endif()
   add_test(NAME ${name} COMMAND "${Python3_EXECUTABLE}" -S "${CMAKE_CURRENT_SOURCE_DIR}/support/launch.py" ${ARGN})
@@ -147,13 +150,17 @@ foreach(runner IN LISTS runners)
   endif()
   # A misspelt tier would make it a core test.
   set(unknown ${note_labels})
-  list(REMOVE_ITEM unknown core terraform services soak seeded golden aws differential limits oracle)
+  list(REMOVE_ITEM unknown core terraform wasm services soak seeded golden aws differential limits oracle)
   if(unknown)
     message(FATAL_ERROR "tests/${path}: unknown label: ${unknown}")
   endif()
   list(APPEND note_labels ${folders})
   pravo_test(${name} "${note_labels}" ${note_timeout} "${interpreter}" "${runner}")
   set_property(TEST ${name} PROPERTY COST ${note_cost})
+  # The suites of the language server run a second time, on the WebAssembly server. Other commands stay native.
+  if(folder STREQUAL "e2e/lsp" AND NOT script MATCHES "^(neovim|vscode)$")
+    pravo_test(wasm.${name} wasm ${note_timeout} env "PRAVOC_LSP=${wasm_program}" "${interpreter}" "${runner}")
+  endif()
 endforeach()
 
 # Checks of the sources themselves.

@@ -7,7 +7,9 @@ set(CMAKE_CXX_VISIBILITY_PRESET hidden)
 set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
-set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+if(NOT EMSCRIPTEN)
+  set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+endif()
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
 # -O2: -O3 makes the binary larger and slower to start, for no gain in the hot loops. Debug is optimised a little,
@@ -49,7 +51,9 @@ if(PRAVO_WERROR)
   endif()
 endif()
 # Shared libraries cost at every start, so only those that are really used may stay.
-add_link_options(-Wl,--gc-sections -Wl,--as-needed)
+if(NOT EMSCRIPTEN)
+  add_link_options(-Wl,--gc-sections -Wl,--as-needed)
+endif()
 
 if(PRAVO_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all)

@@ -125,7 +125,8 @@ install_named() {
     # The versions of Debian 13. Only the headers of LLVM are used.
     gcc-14) install_package gcc-14 "gxx_impl_linux-$(uname -m | sed s/x86_64/64/)" 14.2.0 ;;
     llvm-19) install_package llvm-19 llvmdev 19.1.7 --no-deps ;;
-    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5 terraform-1.5 glibc-2.28 gcc-14 llvm-19 tier-terraform tier-services" ;;
+    emscripten) install_package emscripten emscripten 4.0.9 ;;
+    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5 terraform-1.5 glibc-2.28 gcc-14 llvm-19 emscripten tier-terraform tier-services" ;;
   esac
 }
 

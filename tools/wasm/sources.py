@@ -28,6 +28,7 @@ PACKAGES = {
     "libboost1.74-dev": "1.74.0+ds1-",
     "libcli11-dev": "2.1.2+ds-",
     "libfmt-dev": "9.1.0+ds1-",
+    "libmsgpack-cxx-dev": "4.1.3-",
     "libtomlplusplus-dev": "3.3.0+ds-",
     "libutfcpp-dev": "3.2.3-",
     "nlohmann-json3-dev": "3.11.2-",
@@ -40,6 +41,9 @@ PATCHES = [
     ("re2/re2/unicode.py", r"from six.moves import urllib", "import urllib.request"),
     ("re2/re2/unicode.py", r'"/usr/share/unicode"', '"../usr/share/unicode"'),
     ("antlr4-cpp-runtime/runtime/src/Vocabulary.h", r"( const _[a-z]+Names);", r"\1{};"),
+    ("antlr4-cpp-runtime/runtime/src/ANTLRInputStream.cpp", r"#if __cplusplus >= 201703L", "#if 0"),
+    *((f"antlr4-cpp-runtime/runtime/src/atn/ATN.{kind}", r"= \(ATN &other", "= (const ATN &other") for kind in ("h", "cpp")),
+    ("llvm-toolchain-14/lib/Support/Unix/Path.inc", r"#error GetMainExecutable.*", ""),
 ]
 
 

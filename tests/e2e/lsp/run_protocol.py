@@ -7,7 +7,7 @@ import subprocess
 
 import cases
 from cases import same
-from lsp_client import Client, ResponseError, frame, write_files
+from lsp_client import Client, ResponseError, frame, write_files, server_command
 from waiting import wait_until_computing
 
 LEAK = {
@@ -51,7 +51,7 @@ def session_from_a_file(directory):
     """What was sent before the input ended is answered, and `--stdio` is accepted."""
     messages = [{"id": "first", "method": "initialize", "params": {"rootPath": str(directory)}},
                 {"id": 2, "method": "shutdown"}, {"method": "exit"}]
-    done = subprocess.run([os.environ["PRAVOC"], "lsp", "--stdio"], input=b"".join(map(frame, messages)),
+    done = subprocess.run([*server_command(), "--stdio"], input=b"".join(map(frame, messages)),
                           capture_output=True, timeout=30, check=True)
     assert b'"id":"first"' in done.stdout and done.stdout.endswith(b'{"id":2,"jsonrpc":"2.0","result":null}'), done
 

@@ -9,7 +9,7 @@ import sys
 
 import cases
 from cases import same
-from lsp_client import Client, ResponseError, frame, write_files
+from lsp_client import Client, ResponseError, frame, write_files, server_command
 
 SECRET = "hunter2-do-not-log"
 MAIN = 'variable "a" {\n  sensitive = true\n}\n\noutput "b" {\n  value = upper(var.absent)\n}\n'
@@ -137,7 +137,7 @@ def ends(process):
 
 
 def start(**params):
-    server = subprocess.Popen([os.environ["PRAVOC"], "lsp"], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+    server = subprocess.Popen(server_command(), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                               stderr=subprocess.DEVNULL, bufsize=0)
     server.stdin.write(frame({"id": 1, "method": "initialize", "params": params}))
     assert server.stdout.readline().startswith(b"Content-Length")
@@ -157,6 +157,10 @@ def dead_clients(directory):
         same(ends(server), 1)
     server = start()
     server.stdout.close()
+    # Node.js can notice that only by writing, and cannot tell a zombie from a running process.
+    is_wasm = "PRAVOC_LSP" in os.environ
+    if is_wasm:
+        server.stdin.write(frame({"id": 2, "method": "shutdown"}))
     same(ends(server), 1)
     with subprocess.Popen([sys.executable, "-c", "input()"], stdin=subprocess.PIPE) as editor:
         server = start(processId=editor.pid)
@@ -165,6 +169,8 @@ def dead_clients(directory):
             server.wait(0.7)
         except subprocess.TimeoutExpired:
             editor.kill()
+            if is_wasm:
+                editor.wait()
         # The editor stays a zombie until the end of this block.
         same((server.poll(), ends(server)), (None, 1))
 
