@@ -27,6 +27,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: Check that the tag names the version
         if: github.ref_type == 'tag'
         run: grep -F "project(pravo VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
@@ -42,10 +45,27 @@ jobs:
           path: build/dist
           if-no-files-found: error
 
+  macos:
+    name: The npm package on macOS
+    needs: package
+    runs-on: macos-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v4
+        with:
+          name: release-files
+          path: dist
+      - run: python3 tests/e2e/wasm/run_package.py dist/pravoc-*.tgz
+        env:
+          PYTHONPATH: tests/support
+
   # Apart from the build, so that no downloaded package runs with the right to write.
   attach:
     if: github.ref_type == 'tag'
-    needs: [package, tests]
+    needs: [package, tests, macos]
     runs-on: ubuntu-latest
     permissions:
       contents: write

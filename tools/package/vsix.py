@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""usage: vsix.py TARBALL DIR. Packs the VS Code extension with that server and its npm packages, and prints the path.
+"""usage: vsix.py BUILD DIR. Packs the VS Code extension with the WebAssembly server in BUILD, and prints the path.
 
 A .vsix is a zip file with two manifests. Writing it here spares the build `vsce`, which needs a later Node.js than
 Debian 12 has.
@@ -15,22 +15,21 @@ import zipfile
 from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
-from staging import ROOT, unpack_tarball
+import npm
+from staging import ROOT
 
 SOURCE = ROOT / "tools/vscode"
-PLATFORMS = {"x86_64": "linux-x64", "aarch64": "linux-arm64"}
 XML_HEADER = '<?xml version="1.0" encoding="utf-8"?>\n'
 
 
-def manifest(package: dict[str, Any], platform: str) -> str:
+def manifest(package: dict[str, Any]) -> str:
     def quoted(key: str) -> str:
         return quoteattr(package[key])
 
     return XML_HEADER + f"""\
 <PackageManifest Version="2.0.0" xmlns="http://schemas.microsoft.com/developer/vsx-schema/2011">
   <Metadata>
-    <Identity Language="en-US" Id={quoted("name")} Version={quoted("version")} Publisher={quoted("publisher")}
-              TargetPlatform="{platform}" />
+    <Identity Language="en-US" Id={quoted("name")} Version={quoted("version")} Publisher={quoted("publisher")} />
     <DisplayName>{escape(package["displayName"])}</DisplayName>
     <Description xml:space="preserve">{escape(package["description"])}</Description>
     <Categories>{escape(",".join(package["categories"]))}</Categories>
@@ -59,33 +58,30 @@ def content_types(files: list[pathlib.Path]) -> str:
            f'{"".join(rows)}</Types>\n'
 
 
-def pack(work: pathlib.Path, platform: str, vsix: pathlib.Path) -> None:
-    """Adds the sources and their npm packages to whatever `work`/extension holds, and archives it."""
+def pack(build: pathlib.Path, work: pathlib.Path, directory: pathlib.Path) -> pathlib.Path:
     package = json.loads((SOURCE / "package.json").read_text())
     extension = work / "extension"
-    shutil.copytree(SOURCE, extension, ignore=shutil.ignore_patterns("node_modules"), dirs_exist_ok=True)
+    shutil.copytree(SOURCE, extension, ignore=shutil.ignore_patterns("node_modules"))
+    npm.stage(build, extension / "server")
     shutil.copyfile(ROOT / "LICENSE", extension / "LICENSE.txt")
     subprocess.run(["npm", "install", "--omit=dev", "--ignore-scripts", "--no-audit", "--no-fund"],
                    cwd=extension, stdin=subprocess.DEVNULL, stdout=sys.stderr, check=True)
     files = [path.relative_to(work) for path in sorted(extension.rglob("*")) if path.is_file()]
     files = [path for path in files
              if not path.name.endswith(".d.ts") and not any(part.startswith(".") for part in path.parts)]
+    vsix = directory / f"pravoc-{package['version']}.vsix"
     with zipfile.ZipFile(vsix, "w", zipfile.ZIP_DEFLATED, strict_timestamps=False) as archive:
-        archive.writestr("extension.vsixmanifest", manifest(package, platform))
+        archive.writestr("extension.vsixmanifest", manifest(package))
         archive.writestr("[Content_Types].xml", content_types(files))
         for path in files:
             archive.write(work / path, path)
+    return vsix
 
 
-def main(tarball: pathlib.Path, directory: pathlib.Path) -> None:
+def main(build: pathlib.Path, directory: pathlib.Path) -> None:
     directory.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as work:
-        server = pathlib.Path(work, "extension/server")
-        version, machine = unpack_tarball(tarball, server)
-        shutil.rmtree(server / "share/doc/pravoc/docs")
-        vsix = directory / f"pravoc-{version}-{PLATFORMS[machine]}.vsix"
-        pack(pathlib.Path(work), PLATFORMS[machine], vsix)
-    print(vsix)
+        print(pack(build, pathlib.Path(work), directory))
 
 
 if __name__ == "__main__":

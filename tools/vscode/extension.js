@@ -1,9 +1,9 @@
 // Starts `pravoc lsp`. One server serves all folders of the window.
 "use strict";
 
-const os = require("os");
 const vscode = require("vscode");
-const { LanguageClient } = require("vscode-languageclient/node");
+const { LanguageClient, State } = require("vscode-languageclient/node");
+const { chooseServer } = require("./server.js");
 
 // By file name, because other extensions give these files different language ids.
 const documentSelector = [
@@ -14,6 +14,8 @@ const documentSelector = [
 
 /** @type {LanguageClient | undefined} */
 let client;
+// The server has run, and is no longer running.
+let hasGivenUp = false;
 
 async function stop() {
   const stopping = client;
@@ -24,16 +26,23 @@ async function stop() {
 /** @param {vscode.OutputChannel} outputChannel */
 async function start(outputChannel) {
   await stop();
-  const command = vscode.workspace.getConfiguration("pravoc").get("path", "") || `${__dirname}/server/bin/pravoc`;
-  // The default is the workspace, in which a relative path could name a program of an untrusted repository.
-  const options = { cwd: os.homedir() };
-  const initializationOptions = { allNotes: vscode.workspace.getConfiguration("pravoc").get("allNotes", false) };
-  const clientOptions = { documentSelector, outputChannel, initializationOptions };
-  client = new LanguageClient("pravoc", "pravoc", { command, args: ["lsp"], options }, clientOptions);
+  hasGivenUp = false;
+  const settings = vscode.workspace.getConfiguration("pravoc");
+  const { isTrusted } = vscode.workspace;
+  const server = chooseServer(settings.get("path", ""), isTrusted);
+  const initializationOptions = {
+    allNotes: settings.get("allNotes", false),
+    loadSchemas: isTrusted && settings.get("loadSchemas", true),
+  };
+  const command = [server.command, ...(server.args ?? [])].join(" ");
+  outputChannel.appendLine(`Starting ${command}`);
+  // The client restarts a server that has ended, unless that happens five times in three minutes.
+  client = new LanguageClient("pravoc", "pravoc", server, { documentSelector, outputChannel, initializationOptions });
   try {
     await client.start();
+    client.onDidChangeState((change) => (hasGivenUp = change.newState === State.Stopped));
   } catch {
-    vscode.window.showErrorMessage(`Cannot run \`${command} lsp\`. Check the setting \`pravoc.path\`.`);
+    vscode.window.showErrorMessage(`Cannot run \`${command}\`. Check the setting \`pravoc.path\`.`);
   }
 }
 
@@ -46,7 +55,12 @@ function activate(context) {
     outputChannel,
     vscode.commands.registerCommand("pravoc.restart", restart),
     vscode.workspace.onDidChangeConfiguration(
-      (change) => ["pravoc.path", "pravoc.allNotes"].some((name) => change.affectsConfiguration(name)) && restart(),
+      (change) => ["path", "allNotes", "loadSchemas"].some((name) => change.affectsConfiguration(`pravoc.${name}`)) && restart(),
+    ),
+    vscode.workspace.onDidGrantWorkspaceTrust(restart),
+    // The edit may have removed what made the server trap again and again.
+    vscode.workspace.onDidSaveTextDocument(
+      (document) => hasGivenUp && vscode.languages.match(documentSelector, document) > 0 && restart(),
     ),
   );
   return restart();

@@ -5,7 +5,6 @@ import contextlib
 import json
 import os
 import pathlib
-import platform
 import secrets
 import signal
 import subprocess
@@ -14,7 +13,7 @@ import urllib.parse
 
 import cases
 from browser import CONTROL, DIRECT, ENTER, ESCAPE, Browser
-from harness import PRAVOC, SOURCE, Project, peers
+from harness import PRAVOC, SOURCE, Project, built, peers
 from ports import reserved_port
 from servers import HOST, Server
 from waiting import wait_until
@@ -68,8 +67,28 @@ variable "image" {
 }
 ''',
 }
+LEAK = '''terraform {
+  required_providers {
+    postgresql = { source = "cyrilgdn/postgresql" }
+  }
+}
+variable "token" {
+  type      = string
+  ephemeral = true
+}
+locals {
+  name = "shop-${40 + 2}"
+}
+resource "terraform_data" "probe" {
+  input = "Bearer ${var.token}"
+}
+resource "postgresql_database" "shop" {
+  name = local.name
+  ownr = "app"
+}
+'''
 SETTINGS = {
-    "pravoc.path": str(PRAVOC),
+    "security.workspace.trust.startupPrompt": "never",
     # No connections but the browser's.
     "chat.disableAIFeatures": True,
     "extensions.autoCheckUpdates": False,
@@ -103,11 +122,13 @@ HOVER = ".part.editor .monaco-hover:not(.hidden) .hover-row:not(.status-bar)"
 
 
 class CodeServer(Server):
-    """Has the extension installed, without a bundled server. Its terminal is a shell, hence the password."""
+    """Has the extension installed. Its terminal is a shell, hence the password."""
 
     account = {"process_group": 0}
 
-    def __init__(self):
+    def __init__(self, settings=None, is_trusted=True):
+        self.settings = SETTINGS | (settings or {})
+        self.options = ["--disable-workspace-trust"] * is_trusted
         peers.program("npm")
         # The launcher of conda-forge takes any Node.js from PATH, and splits arguments at spaces.
         prefix = pathlib.Path(peers.program("code-server")).resolve().parents[1]
@@ -118,11 +139,13 @@ class CodeServer(Server):
 
     def command(self):
         self.environment |= {"EXTENSIONS_GALLERY": "{}", "PASSWORD": self.password}
-        Project(self.path / "data", {f"{scope}/settings.json": json.dumps(SETTINGS) for scope in ("User", "Machine")})
+        (self.path / "bin").mkdir()
+        (self.path / "bin/terraform").symlink_to(peers.program("terraform"))
+        self.environment["PATH"] = f"{self.path}/bin:/usr/bin:/bin"
+        Project(self.path / "data", {f"{one}/settings.json": json.dumps(self.settings) for one in ("User", "Machine")})
         command = [*self.program, "--user-data-dir", self.path / "data", "--extensions-dir", self.path / "extensions",
-                   "--disable-telemetry", "--disable-update-check", "--disable-proxy", "--disable-workspace-trust"]
-        package = self.path / "pravoc.vsix"
-        vsix.pack(self.path, vsix.PLATFORMS[platform.machine()], package)
+                   "--disable-telemetry", "--disable-update-check", "--disable-proxy", *self.options]
+        package = vsix.pack(pathlib.Path(built("PRAVOC_WASM")).parents[1], self.path / "work", self.path)
         subprocess.run([*command, "--install-extension", package], env=self.environment, check=True)
         self.address = f"{HOST}:{reserved_port()}"
         return [*command, "--bind-addr", self.address]
@@ -130,6 +153,14 @@ class CodeServer(Server):
     def ready(self):
         with DIRECT.open(f"http://{self.address}/healthz", timeout=60):
             return True
+
+    def bundled_servers(self):
+        """The ids of their processes."""
+        return subprocess.run(["pgrep", "-f", f"{self.path}/extensions/.*/server/pravoc.js lsp"],
+                              capture_output=True, text=True).stdout.split()
+
+    def exports(self):
+        return list(self.path.glob(".cache/pravo/exported/*.json"))
 
     def stop(self):
         """The extension host would outlive the server, and write to the folder while that is removed."""
@@ -186,7 +217,7 @@ class Editor:
 
 def hover_and_diagnostic(directory):
     project = Project(directory / "shop", FILES)
-    with CodeServer() as server, contextlib.closing(Browser()) as browser:
+    with CodeServer({"pravoc.path": str(PRAVOC)}) as server, contextlib.closing(Browser()) as browser:
         editor = Editor(browser, server, project.path / "main.tf")
         hover = editor.hover("local.name")
         assert all(part in hover for part in ('dev: "shop-dev"', 'prod: "shop-prod"', "prod.tfvars")), hover
@@ -202,7 +233,45 @@ def hover_and_diagnostic(directory):
         assert "`images`" in problem and "undeclared-variable" in problem, problem
         browser.press("z", holding=CONTROL)
         editor.wait(lambda: not browser.count(".squiggly-error"), "the mark is gone")
+        cases.same(server.bundled_servers(), [])
+
+
+def initialized_by_terraform(directory):
+    project = Project(directory / "shop", {"main.tf": LEAK}, environment=peers.environment("postgresql"))
+    project.run("init", program=peers.program("terraform"))
+    return project.path / "main.tf"
+
+
+def without_a_native_program(directory):
+    file = initialized_by_terraform(directory)
+    with CodeServer() as server, contextlib.closing(Browser()) as browser:
+        editor = Editor(browser, server, file)
+        assert '"shop-42"' in (hover := editor.hover("local.name")), hover
+        editor.wait(lambda: browser.count(".squiggly-error") == 2, "the leak and the misspelt argument are marked")
+        assert "ephemeral-in-resource" in (leak := editor.hover("Bearer")), leak
+
+        [first] = server.bundled_servers()
+        os.kill(int(first), signal.SIGKILL)
+        editor.wait(lambda: set(server.bundled_servers()) - {first}, "the server is started again")
+        editor.wait(lambda: browser.count(".squiggly-error") == 2, "both are marked again")
+
+        editor.go_to("ownr", 1)
+        browser.press(".", holding=CONTROL)
+        editor.wait(lambda: "Write `owner`" in editor.text(".action-widget"), "the fix is offered")
+        browser.press(ENTER)
+        editor.wait(lambda: "owner =" in editor.text() and browser.count(".squiggly-error") == 1, "it is fixed")
+        cases.same(len(server.exports()), 1)
+
+
+def untrusted_workspace(directory):
+    file = initialized_by_terraform(directory)
+    with CodeServer({"pravoc.path": str(PRAVOC)}, is_trusted=False) as server, contextlib.closing(Browser()) as browser:
+        editor = Editor(browser, server, file)
+        editor.wait(lambda: browser.count(".squiggly-error") == 1, "the leak is marked")
+        editor.wait(lambda: browser.count(".squiggly-info"), "the missing schema is noted")
+        assert '"shop-42"' in editor.hover("local.name")
+        cases.same((len(server.bundled_servers()), server.exports()), (1, []))
 
 
 if __name__ == "__main__":
-    cases.run([hover_and_diagnostic])
+    cases.run([hover_and_diagnostic, without_a_native_program, untrusted_workspace])

@@ -4,26 +4,18 @@
 import json
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
-from unittest import mock
 from xml.etree import ElementTree
 
-from installed import BUILD, pack
+from installed import pack
 
-from harness import PRAVOC, expect, main, peers
+from harness import PRAVOC, built, expect, main, peers
 from lsp_client import Client
 
 TOKENIZE = pathlib.Path(__file__).with_name("tokenize.js")
-# Prints the program that the extension starts, given the value of `pravoc.path`.
-ACTIVATE = """
-const Module = require("module"), load = Module._load;
-const any = new Proxy(() => any, {get: (_, name) => name === "get" ? () => process.argv[1] : any});
-class LanguageClient { constructor(id, name, server) { console.log(server.command); } start() {} }
-Module._load = (name, ...rest) => ({vscode: any, "vscode-languageclient/node": {LanguageClient}})[name] ??
-  load(name, ...rest);
-require("./").activate(any);
-"""
+CHOOSE = 'JSON.stringify(require("./server.js").chooseServer(...JSON.parse(process.argv[1])))'
 # Some text, one of its tokens, and how the innermost scope of that token starts.
 CASES = [
     ('resource "a_b" "c" {\n}', "resource", "entity.name.type"),
@@ -60,15 +52,14 @@ def run(*command, **options):
 
 
 def unpack(directory):
-    vsix = pack("vsix.py", pack("tarball.py", BUILD, directory), directory)
+    vsix = pack("vsix.py", pathlib.Path(built("PRAVOC_WASM")).parents[1], directory)
     run(peers.program("unzip"), "-q", vsix, "-d", directory)
     extension = directory / "extension"
     package = json.loads((extension / "package.json").read_text())
     manifest = ElementTree.parse(directory / "extension.vsixmanifest")
     version = manifest.find(".//{*}Identity").get("Version")
     expect("the version of pravoc", version == package["version"] and version in run(PRAVOC, "--version"), version)
-    platform = manifest.find(".//{*}Identity").get("TargetPlatform")
-    expect("the platform", platform in ("linux-x64", "linux-arm64") and vsix.stem.endswith(platform), platform)
+    expect("it is for every system", manifest.find(".//{*}Identity").get("TargetPlatform") is None, "")
     typed = {row.get("Extension") for row in ElementTree.parse(directory / "[Content_Types].xml").getroot()}
     expect("content types", {".js", ".json", ".vsixmanifest"} <= typed, str(typed))
     contributes = package["contributes"]
@@ -90,16 +81,25 @@ def test_loading(directory, extension):
     expect("the extension loads", exported.strip() == "function", exported)
 
 
-def test_server(directory, extension, package):
-    def command(setting):
-        return run(peers.program("node"), "-e", ACTIVATE, setting, cwd=extension).strip()
+def test_server(directory, extension):
+    node = shutil.which("node")
+    (directory / "bin").mkdir()
+    (directory / "bin/pravoc").symlink_to(PRAVOC)
 
-    expect("the setting is used", command("/opt/pravoc") == "/opt/pravoc", "")
-    server = command(package["contributes"]["configuration"]["properties"]["pravoc.path"]["default"])
-    (directory / "project").mkdir()
-    with mock.patch.dict(os.environ, PRAVOC=server), Client(directory / "project", env={"PATH": "/none"}) as client:
-        client.open("main.tf", 'output "o" { value = var.missing }\n')
-        expect("the bundled server checks", server.startswith(str(extension)) and "main.tf" in client.codes(), server)
+    def choose(setting, is_trusted, path):
+        return json.loads(run(node, "-p", CHOOSE, json.dumps([setting, is_trusted]), cwd=extension, env={"PATH": path}))
+
+    installed = f"/none:{directory}/bin"
+    expect("the setting comes first", choose("/opt/pravoc", True, installed)["command"] == "/opt/pravoc", "")
+    expect("then PATH", choose("", True, installed)["command"] == f"{directory}/bin/pravoc", "")
+    for setting, is_trusted, path in (("", True, "/none:../bin"), ("/opt/pravoc", False, installed)):
+        server = choose(setting, is_trusted, path)
+        environment = server["options"]["env"]
+        expect("only trust lets it start programs", (not environment["PRAVO_UNTRUSTED_WORKSPACE"]) == is_trusted, "")
+        with Client(directory / "bin", command=[server["command"], *server["args"]], env=environment) as client:
+            client.open("main.tf", 'output "o" { value = var.missing }\n')
+            expect("the bundled server checks",
+                   server["args"][0].startswith(str(extension)) and "main.tf" in client.codes(), str(server))
 
 
 def test_grammar(directory, extension, package):
@@ -127,7 +127,7 @@ def test(directory):
     directory = pathlib.Path(directory)
     extension, package = unpack(directory)
     test_loading(directory, extension)
-    test_server(directory, extension, package)
+    test_server(directory, extension)
     test_grammar(directory, extension, package)
 
 
