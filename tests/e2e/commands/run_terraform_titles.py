@@ -40,7 +40,7 @@ OTHER_CHECKSUM = ('provider "registry.terraform.io/acme/x" {\n  version = "1.0.0
                   % ("A" * 43))
 # These need a provider that misbehaves: tests/e2e/commands/run_providers_output.py compares them.
 ELSEWHERE = {"Provider produced inconsistent result after apply"}
-# So do these, which only the acceptance tests of terraform-provider-corner match (docs/reference/measurements.md).
+# So do these, which only the acceptance tests of terraform-provider-corner match (docs/internals/measurements.md).
 ELSEWHERE |= {"Import returned a non-null value for a write-only attribute", "Invalid resource state upgrade",
               "Provider produced invalid object", "Provider produced invalid plan", "Provider returned invalid value"}
 
