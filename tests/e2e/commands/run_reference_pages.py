@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""docs/reference/providers holds what `pravoc-provider page NAME` prints; PRAVOC_UPDATE=1 writes it anew. And the code in
-docs/writing_a_provider.md is that of runtime/builtin/sdk/example_test.cpp, so that it compiles and works.
+"""docs/reference/providers/README.md has the versions, added arguments and upper limits that
+`pravoc-provider page NAME` prints. And the code in docs/writing_a_provider.md is that of
+runtime/builtin/sdk/example_test.cpp, so that it compiles and works.
 """
 import os
 import pathlib
@@ -9,7 +10,7 @@ import subprocess
 
 PROVIDER = os.environ.get("PRAVOC_PROVIDER")
 SOURCES = pathlib.Path(os.environ.get("PRAVO_SOURCE_DIR", "."))
-PAGES = SOURCES / "docs/reference/providers"
+PAGE = "docs/reference/providers/README.md"
 
 
 def printed(*arguments):
@@ -29,6 +30,18 @@ def invented_code():
     return [block for block in blocks if tokens_of(block) not in code]
 
 
+def table_rows(name):
+    """For each fact about the provider that the page must state, the texts that one row of a table must have."""
+    page = printed("page", name)
+    version = re.search(r"as documented for version ([\d.]+)\.", page)[1]
+    yield f"`hashicorp/{name}`", f"| {version} |"
+    for argument, description in re.findall(r"^- (`\w+`) \(.*?\): (.*)", page, re.M):
+        if "Built-in provider only" in description:
+            yield (argument,)
+        if limit := re.search(r"\d to (\d+)[;.]", description):
+            yield argument, f"| {int(limit[1]):,} |"
+
+
 def main():
     invented = invented_code()
     for block in invented:
@@ -37,16 +50,13 @@ def main():
         print("skipped: pravoc-provider is not built")
         return 77
     names = re.search(r"NAME is one of ([a-z, ]+)\.", printed("help"))[1].split(", ")
-    wanted = {f"{name}.md": printed("page", name) for name in names}
-    if os.environ.get("PRAVOC_UPDATE") == "1":
-        PAGES.mkdir(exist_ok=True)
-        for name, text in wanted.items():
-            (PAGES / name).write_text(text)
-    found = {path.name: path.read_text() for path in PAGES.glob("*.md")}
-    wrong = sorted(name for name in wanted.keys() | found.keys() if wanted.get(name) != found.get(name))
-    for name in wrong:
-        print(f"docs/reference/providers/{name} is not what pravoc-provider prints; PRAVOC_UPDATE=1 writes it")
-    return 1 if wrong or invented else 0
+    wanted = {texts for name in names for texts in table_rows(name)}
+    rows = [line for line in (SOURCES / PAGE).read_text().splitlines() if line.startswith("|")]
+    missing = sorted(texts for texts in wanted if not any(all(text in row for text in texts) for row in rows))
+    for texts in missing:
+        print(f"{PAGE} has no row with {' and '.join(texts)}")
+    print(f"{len(wanted)} facts about {len(names)} providers")
+    return 1 if missing or invented else 0
 
 
 raise SystemExit(main())
