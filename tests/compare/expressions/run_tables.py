@@ -7,7 +7,7 @@ escaped. functions.tsv runs in fixtures/, functions-marks.tsv and random.tsv in 
 configuration is ahead of its state; later.tsv, in marks/, has `convert`, and what only OpenTofu or a later Terraform accepts, with what
 their documentation says. Every row runs twice: evaluated at once, and
 lowered to IR, folded, printed, parsed and interpreted. argued.tsv holds what pravoc says where
-docs/reference/expressions.md argues that Terraform is wrong.
+docs/reference/expressions.md or docs/reference/functions.md argues that Terraform is wrong.
 """
 import json
 import os
@@ -22,6 +22,7 @@ PRAVOC = os.environ["PRAVOC"]
 TABLES = {"functions.tsv": "fixtures", "functions-marks.tsv": "marks", "random.tsv": "marks", "state.tsv": "state",
           "later.tsv": "marks"}
 MAX_ARGUED = 5
+ARGUING_PAGES = ("docs/reference/expressions.md", "docs/reference/functions.md")
 # Values of the marked variables that no message may hold, whatever is done to them.
 SECRETS = {"s": "Zq7xSensitive", "e": "Zq7xEphemeral", "es": "Zq7xBoth"}
 
@@ -89,10 +90,10 @@ def main():
     problems = []
     argued_rows = read_rows(HERE / "argued.tsv", 3)
     argued = {(table, expression): answer for table, expression, answer in argued_rows}
-    document = (HERE.parents[2] / "docs/reference/expressions.md").read_text(encoding="utf-8")
+    document = "".join((HERE.parents[2] / page).read_text(encoding="utf-8") for page in ARGUING_PAGES)
     if len(argued) > MAX_ARGUED:
         problems.append(f"argued.tsv: {len(argued)} rows, at most {MAX_ARGUED} may be argued")
-    problems += [f"argued.tsv: docs/reference/expressions.md does not argue {expression}" for _, expression in argued
+    problems += [f"argued.tsv: none of {ARGUING_PAGES} argues {expression}" for _, expression in argued
                  if f"`{expression}`" not in document]
     count = 0
     used = set()

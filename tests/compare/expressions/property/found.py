@@ -14,7 +14,7 @@ def unescaped(text):
 
 
 def argued():
-    """The answers of pravoc that docs/reference/expressions.md argues for, by expression."""
+    """The answers of pravoc that docs/reference/expressions.md or functions.md argues for, by expression."""
     lines = [line.split("\t") for line in ARGUED.read_text(encoding="utf-8").splitlines()]
     return {unescaped(expression): answer for table, expression, answer in lines if table == TABLE.name}
 

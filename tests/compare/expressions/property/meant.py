@@ -1,4 +1,4 @@
-"""Kinds of differences that are meant, each argued for in docs/reference/expressions.md."""
+"""Kinds of differences that are meant, each argued for in docs/reference/expressions.md or a page it links to."""
 import re
 
 from programs import UNPREDICTED_MARKS
