@@ -14,6 +14,7 @@ file, types an argument into one of its blocks, or a new resource, and closes it
 which other load on the machine changes less. `rest` is the longest wait, after the last keystroke in a file, for the
 checks that were left for a pause. In a second run, each keystroke also waits for completion and for the file's hints.
 `hover` is the 95th percentile for random references of the file, and `edited` the same right after a keystroke.
+`first` is the median time from the start of a server to the diagnostics of such a file.
 """
 import argparse
 import itertools
@@ -200,6 +201,14 @@ def measure_hovers(client: Any, name: str, rng: random.Random, after_edit: bool)
         yield (time.perf_counter() - start) * 1000
 
 
+def first_milliseconds(directory: pathlib.Path, name: str) -> float:
+    start = time.perf_counter()
+    with Client(directory) as client:
+        client.open(name)
+        client.wait_for_version(name)
+        return (time.perf_counter() - start) * 1000
+
+
 def measure_repository(directory: pathlib.Path, queries: bool, options: argparse.Namespace) -> Figures:
     rng = random.Random(4)
     groups = itertools.cycle([editable_files(directory, pattern) for pattern in options.glob or ["**/*.tf"]])
@@ -207,10 +216,12 @@ def measure_repository(directory: pathlib.Path, queries: bool, options: argparse
     cpu: list[float] = []
     hovers: dict[str, list[float]] = {"hover": [], "edited": []}
     rest = 0.0
+    opened: list[str] = []
     with Client(directory, capabilities=WITH_HINTS) as client:
         while len(times) < options.edits:
             names = next(groups)
             name = max(names, key=lambda n: (directory / n).stat().st_size) if options.largest else rng.choice(names)
+            opened.append(name)
             client.open(name)
             client.settle()
             for kind in "edited", "hover":
@@ -234,14 +245,15 @@ def measure_repository(directory: pathlib.Path, queries: bool, options: argparse
             if options.verbose:
                 print(f"{name}: {typed!r}, ms of CPU:", *(f"{one:.0f}" for one in cpu[-len(typed):]))
             client.close(name)
+    first = statistics.median(first_milliseconds(directory, name) for name in opened[:options.repeats])
     return (percentiles(times) | {f"cpu_{key}": value for key, value in percentiles(cpu).items()} | {"rest": rest} |
-            {kind: percentiles(one)["p95"] for kind, one in hovers.items()})
+            {kind: percentiles(one)["p95"] for kind, one in hovers.items()} | {"first": first})
 
 
 def print_repositories(results: dict[str, Figures]) -> None:
     print("\ntimes of a keystroke in ms (aim: p95 <= 30, with queries 50, hover 100)\n")
     report.print_table(["repository", "median", "p95", "worst", "CPU: median", "p95", "worst", "rest", "hover",
-                        "edited"],
+                        "edited", "first"],
                        [[name, *(f"{value:.1f}" for value in one.values())] for name, one in results.items()])
 
 
@@ -263,7 +275,7 @@ def main() -> None:
                         default=["module", "modules", "layered"])
     parser.add_argument("--files", type=int, default=500, help=f"of {PER_FILE} resources each (default 500)")
     parser.add_argument("--edits", type=int, default=1000, help="keystrokes (default 1,000)")
-    parser.add_argument("--repeats", type=int, default=9, help="runs of `check` (default 9)")
+    parser.add_argument("--repeats", type=int, default=9, help="runs of `check`, or starts of the server (default 9)")
     parser.add_argument("--json", metavar="FILE", help="also write the figures there")
     parser.add_argument("--glob", action="append",
                         help="the files of a repository to type into (default **/*.tf); several take turns")
