@@ -18,7 +18,7 @@ jobs:
         include:
           # The short tiers too, because a tag can name a commit that ci.yml has not seen.
           - name: tiers
-            arguments: test --tier core --tier terraform --tier services
+            arguments: test --tier core --tier terraform --tier wasm --tier services
           - name: sanitizers
             arguments: test --tier sanitize
           # The id of the run gives new seeds also to an unchanged commit, and the same ones to a repeated job.
