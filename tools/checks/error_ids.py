@@ -9,7 +9,7 @@ import _sources
 
 PRINTERS = {"tools/pravoc/" + name for name in (
     "report/report.cpp", "report/terraform_layout.cpp", "ui/json_ui.cpp", "terminal/terminal.cpp",
-    "process/out_of_memory.cpp")}
+    "terminal/out_of_memory.cpp")}
 
 
 def find_problems(path: str, text: str) -> list[str]:

@@ -7,6 +7,7 @@
 #include <CLI/CLI.hpp>
 
 #include "tools/pravoc/static/command_line.h"
+#include "tools/pravoc/terminal/out_of_memory.h"
 
 namespace pravo::cli {
 
@@ -53,6 +54,7 @@ class StaticCommands : public CommandSet {
 }  // namespace pravo::cli
 
 int main(int argc, char** argv) {
+  pravo::cli::exit_when_out_of_memory();
   pravo::cli::Session session;
   pravo::cli::StaticCommands commands;
   return pravo::cli::run_command_line(commands, session, argc, argv);

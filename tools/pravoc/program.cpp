@@ -32,11 +32,12 @@
 #include "tools/pravoc/options/environment_option.h"
 #include "tools/pravoc/process/bundle.h"
 #include "tools/pravoc/process/core_log.h"
-#include "tools/pravoc/process/out_of_memory.h"
+#include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/report/report.h"
 #include "tools/pravoc/run_options/json_into.h"
 #include "tools/pravoc/run_options/run_flags.h"
 #include "tools/pravoc/static/command_line.h"
+#include "tools/pravoc/terminal/out_of_memory.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/json_ui.h"
 
@@ -168,7 +169,7 @@ class AllCommands : public CommandSet {
 }  // namespace
 
 int run_program(Session& session, int argc, char** argv) {
-  exit_when_out_of_memory();
+  exit_when_out_of_memory(abandon_run);
   use_large_pages();
   adapt_to_bundle();
   driver::installed_providers = {runtime::kept_schemas,

@@ -1,4 +1,4 @@
-#include "tools/pravoc/process/out_of_memory.h"
+#include "tools/pravoc/terminal/out_of_memory.h"
 
 #include <unistd.h>
 
@@ -10,7 +10,6 @@
 #include <system_error>
 
 #include "ir/diagnostics/commands.h"
-#include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/terminal/session.h"
 
 // Weak, since a program may run without mimalloc.
@@ -21,6 +20,7 @@ namespace pravo::cli {
 namespace {
 
 std::terminate_handler default_terminate = nullptr;
+void (*abandon_work)() = nullptr;
 
 // Allocates nothing.
 [[noreturn]] void exit_with_message(std::string_view message) {
@@ -28,7 +28,7 @@ std::terminate_handler default_terminate = nullptr;
   // Threads tend to fail together; the first one reports and exits.
   if (exiting.test_and_set())
     for (;;) ::pause();
-  abandon_run();
+  if (abandon_work != nullptr) abandon_work();
   constexpr std::string_view kHelp =
       "  = help: raise the limit or split the configuration; if this was an apply, the next apply recovers its changes "
       "from the journal\n";
@@ -61,7 +61,8 @@ void on_terminate() {
 
 }  // namespace
 
-void exit_when_out_of_memory() {
+void exit_when_out_of_memory(void (*abandon)()) {
+  abandon_work = abandon;
   std::set_new_handler(exit_out_of_memory);
   if (mi_register_error != nullptr) mi_register_error(on_allocator_error, nullptr);
   default_terminate = std::set_terminate(on_terminate);
