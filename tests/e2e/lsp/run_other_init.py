@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-"""After `terraform init` or `tofu init`, `check` and the editor use its modules, and on request its providers' schemas."""
+"""After `terraform init` or `tofu init`, `check` and the editor use its modules, and on request its schemas."""
 import json
 import os
+import re
 import shutil
 import subprocess
 import unittest
@@ -37,7 +38,8 @@ class AfterTerraform(Case):
         # It logs each start, with its environment.
         self.log = self.home / "starts"
         self.project.write(f"../bin/{self.other}", f'#!/bin/sh\n(echo "start $*"; env) >>{self.log}\n'
-                           f'[ "$2" != version ] || echo "$RELEASE"\nexec {peers.program(self.other)} "$@"\n')
+                           f'[ "$2" = version ] && [ "$RELEASE" ] && exec echo "It v$RELEASE"\n'
+                           f'exec "${{REAL:-{peers.program(self.other)}}}" "$@"\n')
         (self.home / "bin" / self.other).chmod(0o755)
         self.project.environment |= {"PATH": f"{self.home}/bin:{os.environ['PATH']}", "TF_VAR_token": SECRET}
 
@@ -64,7 +66,7 @@ class AfterTerraform(Case):
 
     def test_check_loads_once_and_only_on_request(self):
         self.init()
-        self.project.says("check", "not fully checked", "cyrilgdn/postgresql", "pravoc check -load-schemas")
+        self.project.says("check", "not fully checked", "cyrilgdn/postgresql", "`-load-schemas`")
         self.assertFalse(self.log.exists())
         files = sorted(self.project.path.rglob("*"))
         for command in ("check -load-schemas", "check -load-schemas", "check"):
@@ -79,12 +81,13 @@ class AfterTerraform(Case):
     def test_the_cache_follows_the_lock_file_and_the_program(self):
         self.init()
         self.project.run("check", "-load-schemas", code=1)
-        self.project.run("check", "-load-schemas", code=1, RELEASE="a later one")
+        self.project.run("check", "-load-schemas", code=1, RELEASE="9.0.0")
+        self.project.run("check", "-load-schemas", code=1, RELEASE="1.12.0")
         self.assertEqual(self.exports(), 2)
         [export] = self.home.glob("cache/exported/*.json")
         export.write_text(export.read_text()[:1000])
         self.project.says("check", "only the built-in index")
-        self.project.says("check -load-schemas", "[unknown-argument]", code=1, RELEASE="a later one")
+        self.project.says("check -load-schemas", "[unknown-argument]", code=1)
         lock = self.project.read(".terraform.lock.hcl")
         for old, new in (('"1.26.0"', '"1.25.0"'), ("hashes = [", 'hashes = [\n    "h1:%s=",' % ("A" * 43))):
             self.project.write(".terraform.lock.hcl", lock.replace(old, new))
@@ -101,6 +104,18 @@ class AfterTerraform(Case):
         (self.home / "bin" / self.other).unlink()
         (self.home / "bin/node").symlink_to(shutil.which("node") or "/missing")
         self.project.says("check -load-schemas", f"program `{self.other}` not found", code=1, PATH=f"{self.home}/bin")
+
+    def test_other_roots_are_loaded_after_a_failure(self):
+        self.init()
+        for name in ("a", "b"):
+            shutil.copytree(self.project.path, self.home / "both" / name, symlinks=True)
+        self.project.write("../both/a/.terraform.lock.hcl",
+                           re.sub("h1:....", "h1:AAAA", self.project.read(".terraform.lock.hcl")))
+        found = self.project.json("check", "-load-schemas", "-json", "./...", cwd="../both", code=1)["diagnostics"]
+        errors = {(one["code"], one["roots"][0]["directory"][-1]) for one in found if one["severity"] == "error"}
+        self.assertEqual(errors, {("schemas-not-loaded", "a"), ("unknown-argument", "b")})
+        for form in ("sarif", "junit", "github"):
+            self.project.says(f"check -load-schemas -format={form} ./...", "checksum", cwd="../both", code=1)
 
     def test_installed_modules_are_used(self):
         self.project.write({"../module/main.tf": 'variable "size" {}\noutput "size" { value = var.size }\n',
@@ -119,7 +134,7 @@ class AfterTerraform(Case):
         self.wait(client, lambda: self.messages(client))
         self.assertRegex(self.messages(client)[0], "no schema for `.*cyrilgdn/postgresql`.*init`")
         self.init()
-        client.changed_on_disk(".terraform.lock.hcl")
+        client.save("main.tf")
         self.wait(client, lambda: self.codes(client) == ["unknown-argument"])
         client.replace("main.tf", "ownr", "owner")
         self.assertIn("owns the database", client.ask("hover", "main.tf", "own|er")["contents"]["value"])
@@ -140,6 +155,24 @@ class AfterTerraform(Case):
 
 class AfterOpenTofu(AfterTerraform):
     other = "tofu"
+
+
+class AfterOldTerraform(Case):
+    providers = ("random",)
+
+    def test_its_schemas_serve_only_its_root(self):
+        """Terraform 1.5 prints no ephemeral resources."""
+        self.project.program = STATIC
+        self.project.write({"old/main.tf": 'resource "random_id" "a" {\n  byte_length = 1\n  prefx = "a"\n}\n',
+                            "new/main.tf": 'ephemeral "random_password" "a" { length = 9 }\n'})
+        for root, release in (("old", "terraform-1.5"), ("new", "terraform-1.15")):
+            (self.home / root).mkdir()
+            (self.home / root / "terraform").symlink_to(peers.program(release))
+            self.project.run("init", program=peers.program("terraform-1.15"), cwd=root)
+        for root in ("old", "new", "old"):
+            self.project.run("check", "-load-schemas", root, code=None, PATH=f"{self.home / root}:{os.environ['PATH']}")
+            self.project.says("check old", "[unknown-argument]", code=1)
+            self.project.run("check", "new")
 
 
 if __name__ == "__main__":

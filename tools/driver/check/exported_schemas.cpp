@@ -13,10 +13,12 @@
 
 #include <fmt/format.h>
 #include <llvm/ADT/ScopeExit.h>
+#include <llvm/ADT/StringExtras.h>
 #include <llvm/ADT/StringRef.h>
 
 #include "frontend/files/files.h"
 #include "frontend/terraform/index/owner.h"
+#include "ir/base/version.h"
 #include "runtime/install/lock/lock_file.h"
 #include "runtime/provider/schema_cache.h"
 #include "runtime/provider/schema_file.h"
@@ -24,6 +26,7 @@
 #include "runtime/support/file_io.h"
 #include "runtime/support/process.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/documents.h"
 
 namespace pravo::driver {
 
@@ -40,8 +43,10 @@ std::string folder_of_exports(const Environment& environment) {
 }
 
 // The checksums count, so that a checkout with a forged package cannot replace the schemas of the real one.
-std::string export_path(const std::string& folder, const ProviderAddress& address, const ProviderLock& lock) {
-  std::string identity = fmt::format("{} {}", address.to_string(), lock.version.to_string());
+// With `root`, it is the file that no other root reads.
+std::string export_path(const std::string& folder, const ProviderAddress& address, const ProviderLock& lock,
+                        std::string_view root = {}) {
+  std::string identity = fmt::format("{} {} {}", root, address.to_string(), lock.version.to_string());
   for (const std::string& hash : lock.hashes) identity += ' ' + hash;
   return fmt::format("{}/{}.json", folder, runtime::sha256_hex(identity));
 }
@@ -114,6 +119,9 @@ class ExportedSchemas : public SchemaSource {
     if (locked == lock_->providers.end()) return nullptr;
     const auto [file, fresh] = files_.try_emplace(*parsed);
     if (fresh) file->second = recent_exports().read(export_path(folder_, *parsed, locked->second));
+    if (fresh && file->second == nullptr)
+      file->second = recent_exports().read(
+          export_path(folder_, *parsed, locked->second, resolved_path(environment_.resolve(directory_))));
     return file->second == nullptr ? nullptr : file->second->find(address);
   }
 
@@ -124,6 +132,25 @@ class ExportedSchemas : public SchemaSource {
   std::optional<LockFile> lock_;
   std::map<ProviderAddress, std::shared_ptr<SchemaSource>> files_;
 };
+
+// False if either is no version.
+bool is_at_least(std::string_view release, std::string_view other) {
+  const std::optional<Version> a = parse_version(release);
+  const std::optional<Version> b = parse_version(other);
+  return a && b && compare_versions(*a, *b) >= 0;
+}
+
+std::string first_words(std::string_view text) {
+  constexpr size_t kShown = 450;
+  llvm::SmallVector<llvm::StringRef> words;
+  llvm::SplitString(text, words);
+  std::string out;
+  for (const llvm::StringRef word : words) {
+    if (out.size() + word.size() > kShown) return runtime::visible_line(out + " ...");
+    out.append(out.empty() ? "" : " ").append(word);
+  }
+  return runtime::visible_line(out);
+}
 
 // Asks for the schemas in an empty root, because in the real one the command would open the backend and read the state.
 class Exporter {
@@ -146,14 +173,17 @@ class Exporter {
                                                 scratch_ + "/.terraform/providers", error);
     if (error) fault_ = fmt::format("cannot write to `{}`: {}", scratch_, error.message());
     write(scratch_ + "/empty.tfrc", "");
-    release_ = llvm::StringRef(run({"version"})).split('\n').first;
+    release_ = llvm::StringRef(run({"version"})).split(" v").second.split('\n').first.trim();
   }
+
+  // An earlier release omits write-only arguments, ephemeral resources or functions, which other roots may use.
+  bool prints_all() const { return is_at_least(release_, "1.11.0"); }
 
   // False if the cache is current, or after a fault.
   bool update(const ProviderAddress& address, const ProviderLock& lock, const std::string& path) {
-    // A later release of the program may print more, such as write-only arguments.
+    // A later release of the program may print more, such as actions.
     const std::string stamp = path + ".by";
-    if (load::read_file(stamp).text == release_ && recent_exports().read(path) != nullptr) return false;
+    if (is_at_least(load::read_file(stamp).text, release_) && recent_exports().read(path) != nullptr) return false;
     write(fmt::format("{}/{}", scratch_, install::kLockFileName), LockFile{{{address, lock}}, writer_}.text());
     write(scratch_ + "/main.tf",
           fmt::format("terraform {{\n  required_providers {{\n    p = {{ source = \"{}\" }}\n  }}\n}}\n",
@@ -184,12 +214,8 @@ class Exporter {
     install::ProcessResult result = install::run_process(command, options_);
     fault_ = result.fault;
     if (fault_.empty() && !result.ok()) {
-      constexpr size_t kShown = 400;
-      std::string errors = llvm::StringRef(result.errors).trim().take_front(kShown).str();
-      std::ranges::replace(errors, '\n', ' ');
-      fault_ =
-          fmt::format("`{} {}` failed: {}", program_, arguments.front() == "version" ? "version" : "providers schema",
-                      runtime::visible_line(errors));
+      fault_ = fmt::format("`{} {}` failed: {}", program_,
+                           arguments.front() == "version" ? "version" : "providers schema", first_words(result.errors));
     }
     return std::move(result.output);
   }
@@ -222,6 +248,10 @@ std::vector<std::string> exportable_providers(const std::string& directory, cons
   return addresses;
 }
 
+std::string installed_entries(const std::string& directory, const Environment& environment) {
+  return installed_part_of_lock(directory, environment).text();
+}
+
 SchemaExport export_schemas(const std::string& directory, const Environment& environment) {
   const LockFile lock = installed_part_of_lock(directory, environment);
   if (lock.providers.empty()) return {};
@@ -235,9 +265,10 @@ SchemaExport export_schemas(const std::string& directory, const Environment& env
   const auto remove_scratch = llvm::make_scope_exit([&] { std::filesystem::remove_all(scratch, ignored); });
   const std::string lock_path = fmt::format("{}/{}", environment.resolve(directory), install::kLockFileName);
   Exporter exporter(directory, environment, install::lock_file_writer(load::read_file(lock_path).text), scratch);
+  const std::string only_for = exporter.prints_all() ? "" : resolved_path(environment.resolve(directory));
   SchemaExport out;
   for (const auto& [address, locked] : lock.providers)
-    out.has_news |= exporter.update(address, locked, export_path(folder, address, locked));
+    out.has_news |= exporter.update(address, locked, export_path(folder, address, locked, only_for));
   out.fault = exporter.fault();
   return out;
 }

@@ -17,6 +17,9 @@ std::unique_ptr<SchemaSource> exported_schemas(std::string directory, Environmen
 // The addresses of the root's providers that are both locked and installed.
 std::vector<std::string> exportable_providers(const std::string& directory, const Environment& environment);
 
+// Their entries of the lock file. While this text stays the same, export_schemas() has nothing new to do.
+std::string installed_entries(const std::string& directory, const Environment& environment);
+
 struct SchemaExport {
   bool has_news = false;
   std::string fault;  // of the first provider that has failed; empty if none has

@@ -3,7 +3,6 @@
 
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -28,7 +27,7 @@ class SchemaLoader {
   std::string advice_for(const std::vector<std::string>& uninstalled) const;
 
   std::map<std::string, std::vector<std::string>> roots_;
-  std::set<std::string> done_;
+  std::map<std::string, std::string> done_;  // installed_entries() of each root at its last attempt
   bool may_start_ = false;
   bool has_advised_ = false;
   bool has_failed_ = false;

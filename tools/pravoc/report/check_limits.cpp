@@ -14,6 +14,7 @@
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/installed_providers.h"
+#include "tools/driver/compile/language.h"
 #include "tools/pravoc/report/check_listing.h"
 
 namespace pravo::cli {
@@ -31,14 +32,19 @@ std::string unchecked_providers_text(const driver::CheckResult& result) {
     if (std::erase(known, "") > 0) unknown.insert(name);
     if (!known.empty()) indexed.insert(fmt::format("{} ({})", name, fmt::join(known, ", ")));
   }
+  const auto is_specification = [](const driver::RootSummary& root) {
+    return driver::is_specification_directory(root.directory);
+  };
+  const std::string advice = !driver::has_own_init() && std::ranges::all_of(result.roots, is_specification)
+                                 ? " Only pravoc for Linux installs the providers of a specification."
+                                 : fmt::format(" Run {}.", commands_for_schemas());
   std::string out;
   if (!indexed.empty())
-    out +=
-        fmt::format("Resource arguments were not fully checked for {}: only the built-in index is available.{}\n",
-                    fmt::join(indexed, ", "), unknown.empty() ? fmt::format(" Run {}.", commands_for_schemas()) : "");
+    out += fmt::format("Resource arguments were not fully checked for {}: only the built-in index is available.{}\n",
+                       fmt::join(indexed, ", "), unknown.empty() ? advice : "");
   if (unknown.empty()) return out;
-  out += fmt::format("Resource arguments were not checked for {}: no schema is available. Run {}.\n",
-                     fmt::join(unknown, ", "), commands_for_schemas());
+  out += fmt::format("Resource arguments were not checked for {}: no schema is available.{}\n",
+                     fmt::join(unknown, ", "), advice);
   if (std::ranges::count(result.findings, diag::SecretStaysInState.kind, &driver::Finding::kind) > 0)
     out += "With the schemas, `check` may also find write-only arguments for the stored secrets.\n";
   return out;
@@ -86,8 +92,9 @@ std::string stopped_roots_text(const driver::CheckResult& result) {
 }  // namespace
 
 std::string_view commands_for_schemas() {
-  return driver::has_own_init() ? "`pravoc init`"
-                                : "`terraform init` or `tofu init`, and then `pravoc check -load-schemas`";
+  return driver::has_own_init()
+             ? "`pravoc init`"
+             : "`terraform init` or `tofu init` beside the .tf files, and then this check with `-load-schemas`";
 }
 
 std::string check_limits_text(const driver::CheckResult& result) {

@@ -62,14 +62,24 @@ bool read_schema_files(const CheckFlags& options, std::vector<std::shared_ptr<Sc
   return true;
 }
 
-bool load_schemas(const std::vector<std::string>& directories, Session& session) {
-  for (const std::string& directory : directories)
-    if (const std::string fault = driver::export_schemas(directory, Environment()).fault; !fault.empty()) {
-      report_error(session, diag::SchemasNotLoaded.kind,
-                   fmt::format("cannot load the schemas of `{}`: {}", printable(directory), fault));
-      return false;
+// One error for each cause of failure. The other roots are loaded all the same.
+std::vector<driver::Finding> load_schemas(const std::vector<std::string>& directories) {
+  std::vector<driver::Finding> errors;
+  for (const std::string& directory : directories) {
+    const std::string fault = driver::export_schemas(directory, Environment()).fault;
+    if (fault.empty()) continue;
+    const std::string message = "cannot load the schemas: " + fault;
+    auto error = std::ranges::find(errors, message, &driver::Finding::message);
+    if (error == errors.end()) {
+      error = errors.emplace(error, diag::SchemasNotLoaded.kind);
+      error->severity = Severity::Error;
+      error->category = FindingClass::Error;
+      error->message = message;
+      error->help = "run `terraform init` or `tofu init` in the root again, with the program that is on your PATH";
     }
-  return true;
+    error->roots.push_back({directory, {}});
+  }
+  return errors;
 }
 
 // Empty if one of the directories has the environment.
@@ -104,7 +114,6 @@ std::optional<driver::CheckRequest> make_check_request(const CheckFlags& flags, 
       report_error(session, diag::EnvironmentNotSelected.kind, std::move(fault));
       return std::nullopt;
     }
-  if (flags.load_schemas && !load_schemas(request.roots.directories, session)) return std::nullopt;
   request.root.shares_tags = request.roots.from_pattern || request.roots.directories.size() > 1;
   request.excerpts = flags.json              ? driver::Excerpts::Lines
                      : flags.listing.compact ? driver::Excerpts::None
@@ -117,6 +126,8 @@ void run_check(const CheckFlags& flags, Session& session) {
   std::optional<driver::CheckRequest> request = make_check_request(flags, session);
   CheckOutput output(flags.output, session);
   if (!request || !output.prepare(*request, flags.directories)) return;
+  std::vector<driver::Finding> load_errors;
+  if (flags.load_schemas) load_errors = load_schemas(request->roots.directories);
   FixReport fixes(flags.fix, session);
   if (!fixes.fix(*request, [&](std::vector<driver::Finding>& findings) { output.drop_baselined(findings); })) return;
   const auto report_fixes = llvm::make_scope_exit([&] { fixes.write(); });
@@ -130,6 +141,7 @@ void run_check(const CheckFlags& flags, Session& session) {
     if (finding.kind == diag::NoConfiguration.kind) finding.help += "; `DIR/...` checks the directories below DIR";
   output.suppress(result);
   driver::merge_common_causes(result.findings, result.roots.size() > 1);
+  result.findings.insert(result.findings.begin(), load_errors.begin(), load_errors.end());
   driver::set_gates(result, find_class(flags.fail_on));
   if (flags.listing.fails_any(result.findings)) session.exit_code = kError;
   if (flags.json) return report.write_json(result, flags.listing);
