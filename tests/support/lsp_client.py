@@ -82,7 +82,8 @@ def server_command():
 
 
 class Client:
-    def __init__(self, directory, folders=(".",), capabilities=None, initialize=True, env=None, command=None, **options):
+    def __init__(self, directory, folders=(".",), capabilities=None, initialize=True, env=None, command=None,
+                 **options):
         self.directory = pathlib.Path(directory)
         self.texts = {}  # of the open documents
         self.versions = {}

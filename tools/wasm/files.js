@@ -3,6 +3,7 @@
 
 const fs = require("fs");
 
+const POLLFD_SIZE = 8;
 // Of `struct dirent`.
 const NAME_OFFSET = 19;
 const [DT_UNKNOWN, DT_DIR, DT_REG, DT_LNK] = [0, 4, 8, 10];
@@ -23,6 +24,15 @@ const blocking = (transfer) => (/** @type {any[]} */ ...all) => {
 const typeOf = (entry) =>
   entry.isFile() ? DT_REG : entry.isDirectory() ? DT_DIR : entry.isSymbolicLink() ? DT_LNK : DT_UNKNOWN;
 
+/** `DIR/...` passes over a directory that it cannot open. @param {string} directory */
+function entriesOf(directory) {
+  const entries = fs.readdirSync(directory, { withFileTypes: true });
+  for (const entry of entries)
+    if (entry.name.includes("\ufffd") && entry.isDirectory() && !fs.existsSync(`${directory}/${entry.name}`))
+      fs.writeSync(2, `warning: the directory ${JSON.stringify(entry.name)} is not read: its name is not UTF-8\n`);
+  return entries;
+}
+
 /**
  * @param {Record<string, any>} program Emscripten's module.
  * @param {Record<string, any>} imports Those of the WebAssembly program.
@@ -42,7 +52,7 @@ function correctFileAccess(program, imports, bytes) {
   // Emscripten's cannot list a directory through a symbolic link, and asks the disk twice about each entry.
   imports.env.__syscall_getdents64 = systemCall(-1, (fd, at, size) => {
     const stream = program.FS.streams[fd];
-    stream.entries ??= fs.readdirSync(stream.path, { withFileTypes: true });
+    stream.entries ??= entriesOf(stream.path);
     const out = bytes(at, size);
     let used = 0;
     for (; stream.position < stream.entries.length; stream.position += 1) {
@@ -60,6 +70,12 @@ function correctFileAccess(program, imports, bytes) {
   imports.env.__syscall_faccessat = systemCall(-1, (_, path, mode) => fs.accessSync(program.UTF8ToString(path), mode));
   // Emscripten's does nothing, so a power failure after `fmt` could leave a file empty.
   imports.wasi_snapshot_preview1.fd_sync = systemCall(1, (fd) => fs.fsyncSync(program.FS.streams[fd].nfd));
+  // Emscripten's throws. Reading and writing wait, so every descriptor counts as ready.
+  imports.env.__syscall_poll = systemCall(-1, (at, count) => {
+    const requests = bytes(at, count * POLLFD_SIZE);
+    for (let one = 0; one < requests.length; one += POLLFD_SIZE) requests.copy(requests, one + 6, one + 4, one + 6);
+    return count;
+  });
 
   // A pipe has no position, as in `-var-file=<(sops -d secrets.tfvars)`.
   const open = program.FS.open;

@@ -42,7 +42,8 @@ PATCHES = [
     ("re2/re2/unicode.py", r'"/usr/share/unicode"', '"../usr/share/unicode"'),
     ("antlr4-cpp-runtime/runtime/src/Vocabulary.h", r"( const _[a-z]+Names);", r"\1{};"),
     ("antlr4-cpp-runtime/runtime/src/ANTLRInputStream.cpp", r"#if __cplusplus >= 201703L", "#if 0"),
-    *((f"antlr4-cpp-runtime/runtime/src/atn/ATN.{kind}", r"= \(ATN &other", "= (const ATN &other") for kind in ("h", "cpp")),
+    *((f"antlr4-cpp-runtime/runtime/src/atn/ATN.{kind}", r"= \(ATN &other", "= (const ATN &other")
+      for kind in ("h", "cpp")),
     ("llvm-toolchain-14/lib/Support/Unix/Path.inc", r"#error GetMainExecutable.*", ""),
 ]
 

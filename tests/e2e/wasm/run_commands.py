@@ -36,7 +36,7 @@ class Commands(Case):
         self.assertEqual(list(self.project.path.iterdir()), [])
 
     def test_explain_and_errors_of_the_system(self):
-        for arguments in (["explain", "unused-variable"], ["explain"], ["check", "missing"], ["-chdir=missing", "check"],
+        for arguments in (["explain", "unused-variable"], ["explain"], ["check", "missing"], ["-chdir=none", "check"],
                           ["check", "-var-file=."], ["fmt", "missing.tf"], ["check", "-typo"]):
             expect_same(self.project.path, *arguments)
 
@@ -58,6 +58,16 @@ class Commands(Case):
             self.assertRegex(expect_same(self.project.path, "check", "-all", target), "a199|`n` of module")
         self.assertIn("a number is required", expect_same(self.project.path, "check", "-var-file=/dev/stdin", "real",
                                                           stdin=b'n = "x"\n'))
+
+    def test_schemas_from_a_pipe(self):
+        self.project.write(FORMATTED)
+        shown = expect_same(self.project.path, "check", "-schemas=/dev/stdin", stdin=b'{"provider_schemas": {}}')
+        self.assertIn("exit 0", shown)
+
+    def test_a_name_that_is_not_utf8_is_reported(self):
+        self.project.write({"caf\udce9/main.tf": FORMATTED, "other/main.tf": FORMATTED})
+        self.project.says("check ./...", "caf", "is not read")
+        self.assertNotIn("caf", self.project.run("check", "other/...").stderr)
 
     def test_slow_pipes(self):
         """Another process may have made them non-blocking."""

@@ -31,9 +31,9 @@ output "result" {
 LARGE = [2**31, 2**32, 2**32 + 1, 2**32 + 2, -2**32, 1 - 2**32, 2**53 + 1, 2**63 - 1]
 TERRAFORM_FORMS = [
     '["a", "b", "c"][N]', 'tolist(["a", "b"])[N]', 'slice(["a", "b", "c"], 0, N)', 'slice(tolist(["a", "b"]), N, N)',
-    'range(N, N + 2)', 'format("%[N]s", "a", "b")', 'format("%Ns", "a")', 'format("%.Nf", 1.5)', 'format("%.Ns", "abc")',
-    'replace("ab", "/(a)(b)/", "$N")', 'cidrhost("fd00::/32", N)', 'cidrsubnet("fd00::/16", 64, N)',
-    'timeadd("2024-01-01T00:00:00Z", "Ns")', 'N % 7', '1eN',
+    'range(N, N + 2)', 'format("%[N]s", "a", "b")', 'format("%Ns", "a")', 'format("%.Nf", 1.5)',
+    'format("%.Ns", "abc")', 'replace("ab", "/(a)(b)/", "$N")', 'cidrhost("fd00::/32", N)',
+    'cidrsubnet("fd00::/16", 64, N)', 'timeadd("2024-01-01T00:00:00Z", "Ns")', 'N % 7', '1eN',
 ]
 CUE_FORMS = [
     '["a", "b", "c"][N]', '["a", "b", "c"][0:N]', '["a", "b", "c"][N:]', '"ab" * N', "'ab'[N]", "'abc'[0:N]",
@@ -42,7 +42,8 @@ CUE_FORMS = [
     'strings.Repeat("a", N)', 'strings.SplitN("a,b,c", ",", N)', 'strings.Replace("aaa", "a", "b", N)',
     'strings.ByteAt("abc", N)', 'strings.ByteSlice("abc", 0, N)', 'strings.SliceRunes("abc", 0, N)',
     'strings.MinRunes("abc", N)', 'strings.MaxRunes("abc", N)', 'regexp.FindAll("a", "aaa", N)',
-    'regexp.ReplaceAll("(a)(b)", "ab", "$N")', "struct.MinFields({a: 1, b: 2}, N)", "struct.MaxFields({a: 1, b: 2, c: 3}, N)",
+    'regexp.ReplaceAll("(a)(b)", "ab", "$N")', "struct.MinFields({a: 1, b: 2}, N)",
+    "struct.MaxFields({a: 1, b: 2, c: 3}, N)",
     "bits.Lsh(1, N)", "bits.Rsh(8, N)", "bits.At(6, N)", "bits.Set(0, N, 1)", "strconv.FormatInt(N, 16)",
     'template.Execute("{{index . N}}", [1, 2, 3])', 'template.Execute("{{slice . N}}", [1, 2, 3])',
     'template.Execute("{{printf \\"%[N]d\\" 1 2}}", 0)',

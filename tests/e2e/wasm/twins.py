@@ -13,7 +13,9 @@ if not os.path.exists(WASM):
 # The intended differences, which docs/reference/installation.md lists. Each pattern is replaced on both sides.
 INTENDED = [
     # It has no `init`, and advises that of Terraform or OpenTofu.
-    (r"`terraform init` or `tofu init`, and then `pravoc check -load-schemas`", "`pravoc init`"),
+    (r"`terraform init` or `tofu init` beside the .tf files, and then this check with `-load-schemas`",
+     "`pravoc init`"),
+    (r"Only pravoc for Linux installs the providers of a specification", "Run `pravoc init`"),
     (r"`terraform get` or `tofu get`", "`pravoc get`"),
     (r"`(terraform|tofu) init`", "`pravoc init`"),
     (r"Only pravoc for Linux fetches remote sources\.|(Run )?`pravoc init DIR/\.\.\.` [^.]*\.", "FETCH"),
