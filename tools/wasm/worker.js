@@ -106,6 +106,8 @@ const program = {
     const { Instance, Module } = /** @type {any} */ (globalThis).WebAssembly;
     imports.wasi_snapshot_preview1.proc_exit = imports.env.exit = process.exit;
     correctFileAccess(program, imports, bytes);
+    // By default, V8 spends more time on optimizing functions than a check spends in them.
+    require("v8").setFlagsFromString("--wasm-tiering-budget=100000000 --wasm-lazy-compilation --wasm-lazy-validation");
     const instance = new Instance(new Module(fs.readFileSync(path.join(__dirname, "core.wasm"))), { ...imports, pravo: host });
     memory = instance.exports.memory;
     done(instance);
@@ -122,5 +124,7 @@ const program = {
   },
 };
 
+// Each failed system call throws, and its stack would take longer than the call.
+Error.stackTraceLimit = 0;
 process.chdir = changeDirectory;
 require(path.join(__dirname, "core.js"))(program);
