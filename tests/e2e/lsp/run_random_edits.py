@@ -37,7 +37,9 @@ def plain(message, directory):
 
 
 def check_findings(directory):
-    answer = subprocess.run([os.environ["PRAVOC"], "check", "-format=sarif", f"{directory}/..."], cwd=directory,
+    # The WebAssembly server words its advice as the static program does.
+    program = os.environ["PRAVOC_STATIC" if "PRAVOC_LSP" in os.environ else "PRAVOC"]
+    answer = subprocess.run([program, "check", "-format=sarif", f"{directory}/..."], cwd=directory,
                             capture_output=True, text=True, check=False)
     assert answer.returncode in (0, 1) and answer.stdout, answer.stderr
     run = json.loads(answer.stdout)["runs"][0]
