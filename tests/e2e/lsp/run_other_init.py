@@ -117,6 +117,23 @@ class AfterTerraform(Case):
         for form in ("sarif", "junit", "github"):
             self.project.says(f"check -load-schemas -format={form} ./...", "checksum", cwd="../both", code=1)
 
+    def test_an_old_release_is_refused(self):
+        self.init()
+        self.project.says("check -load-schemas", f"`{self.other} 1.5.7`", "1.11 or later", code=1,
+                          REAL=peers.program("terraform-1.5"))
+        self.assertEqual(list(self.home.glob("cache/exported/*")), [])
+
+    def test_a_root_without_schemas_fails_the_last_gate(self):
+        self.project.write({"main.tf": ROOT.replace("ownr", "owner"), "later/main.tf": ROOT.replace("ownr", "owner")})
+        self.init()
+        self.project.run("check", "-load-schemas", "-fail-on=unchecked")
+        self.project.run("check", "-load-schemas", "-fail-on=advice", "./...")
+        self.project.says("check -load-schemas -fail-on=unchecked ./...", "later`: a provider is not installed", code=1)
+        lock = self.project.read(".terraform.lock.hcl")
+        for changed in (lock.replace('"1.26.0"', '"1.25.0"'), "<<<<<<< HEAD\n" + lock):
+            self.project.write(".terraform.lock.hcl", changed)
+            self.project.says("check -load-schemas -strict", "[schemas-not-loaded]", code=1)
+
     def test_installed_modules_are_used(self):
         self.project.write({"../module/main.tf": 'variable "size" {}\noutput "size" { value = var.size }\n',
                             "main.tf": f'module "m" {{\n  source = "git::file://{self.home}/module"\n  size = 1\n}}\n'})
@@ -147,6 +164,7 @@ class AfterTerraform(Case):
         hints = [one for found in client.settle().values() for one in found if one["code"] == "schemas-not-loaded"]
         self.assertEqual([hint["severity"] for hint in hints], [3])
         self.assertIn("-load-schemas" if os.environ.get("PRAVOC_LSP") else "`pravoc init`", hints[0]["message"])
+        self.assertIn(f"in `{self.project.path}`", hints[0]["message"])
         self.assertFalse(self.log.exists())
         self.project.run("check", "-load-schemas", code=1)
         client.save("main.tf")
@@ -155,24 +173,6 @@ class AfterTerraform(Case):
 
 class AfterOpenTofu(AfterTerraform):
     other = "tofu"
-
-
-class AfterOldTerraform(Case):
-    providers = ("random",)
-
-    def test_its_schemas_serve_only_its_root(self):
-        """Terraform 1.5 prints no ephemeral resources."""
-        self.project.program = STATIC
-        self.project.write({"old/main.tf": 'resource "random_id" "a" {\n  byte_length = 1\n  prefx = "a"\n}\n',
-                            "new/main.tf": 'ephemeral "random_password" "a" { length = 9 }\n'})
-        for root, release in (("old", "terraform-1.5"), ("new", "terraform-1.15")):
-            (self.home / root).mkdir()
-            (self.home / root / "terraform").symlink_to(peers.program(release))
-            self.project.run("init", program=peers.program("terraform-1.15"), cwd=root)
-        for root in ("old", "new", "old"):
-            self.project.run("check", "-load-schemas", root, code=None, PATH=f"{self.home / root}:{os.environ['PATH']}")
-            self.project.says("check old", "[unknown-argument]", code=1)
-            self.project.run("check", "new")
 
 
 if __name__ == "__main__":

@@ -175,6 +175,7 @@ class CheckRun {
       summarise(*variant, candidate);
     }
     candidate.unknown_providers = providers_without_schema(*root);
+    candidate.summary.lacks_schemas = !candidate.unknown_providers.empty();
     candidate.units = root->units;
     candidate.summary.library = root->library;
     candidate.summary.is_evaluated = !root->is_stopped_by_errors;

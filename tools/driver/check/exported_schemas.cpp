@@ -26,7 +26,6 @@
 #include "runtime/support/file_io.h"
 #include "runtime/support/process.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/compile/documents.h"
 
 namespace pravo::driver {
 
@@ -43,10 +42,8 @@ std::string folder_of_exports(const Environment& environment) {
 }
 
 // The checksums count, so that a checkout with a forged package cannot replace the schemas of the real one.
-// With `root`, it is the file that no other root reads.
-std::string export_path(const std::string& folder, const ProviderAddress& address, const ProviderLock& lock,
-                        std::string_view root = {}) {
-  std::string identity = fmt::format("{} {} {}", root, address.to_string(), lock.version.to_string());
+std::string export_path(const std::string& folder, const ProviderAddress& address, const ProviderLock& lock) {
+  std::string identity = fmt::format("{} {}", address.to_string(), lock.version.to_string());
   for (const std::string& hash : lock.hashes) identity += ' ' + hash;
   return fmt::format("{}/{}.json", folder, runtime::sha256_hex(identity));
 }
@@ -119,9 +116,6 @@ class ExportedSchemas : public SchemaSource {
     if (locked == lock_->providers.end()) return nullptr;
     const auto [file, fresh] = files_.try_emplace(*parsed);
     if (fresh) file->second = recent_exports().read(export_path(folder_, *parsed, locked->second));
-    if (fresh && file->second == nullptr)
-      file->second = recent_exports().read(
-          export_path(folder_, *parsed, locked->second, resolved_path(environment_.resolve(directory_))));
     return file->second == nullptr ? nullptr : file->second->find(address);
   }
 
@@ -174,10 +168,12 @@ class Exporter {
     if (error) fault_ = fmt::format("cannot write to `{}`: {}", scratch_, error.message());
     write(scratch_ + "/empty.tfrc", "");
     release_ = llvm::StringRef(run({"version"})).split(" v").second.split('\n').first.trim();
+    // What it prints would turn valid code into errors, and hide the remedy for stored secrets.
+    if (fault_.empty() && !is_at_least(release_, "1.11.0"))
+      fault_ = fmt::format(
+          "`{} {}` prints no write-only arguments; put release 1.11 or later first in PATH, for this command only",
+          program_, runtime::visible_line(release_));
   }
-
-  // An earlier release omits write-only arguments, ephemeral resources or functions, which other roots may use.
-  bool prints_all() const { return is_at_least(release_, "1.11.0"); }
 
   // False if the cache is current, or after a fault.
   bool update(const ProviderAddress& address, const ProviderLock& lock, const std::string& path) {
@@ -265,10 +261,9 @@ SchemaExport export_schemas(const std::string& directory, const Environment& env
   const auto remove_scratch = llvm::make_scope_exit([&] { std::filesystem::remove_all(scratch, ignored); });
   const std::string lock_path = fmt::format("{}/{}", environment.resolve(directory), install::kLockFileName);
   Exporter exporter(directory, environment, install::lock_file_writer(load::read_file(lock_path).text), scratch);
-  const std::string only_for = exporter.prints_all() ? "" : resolved_path(environment.resolve(directory));
   SchemaExport out;
   for (const auto& [address, locked] : lock.providers)
-    out.has_news |= exporter.update(address, locked, export_path(folder, address, locked, only_for));
+    out.has_news |= exporter.update(address, locked, export_path(folder, address, locked));
   out.fault = exporter.fault();
   return out;
 }

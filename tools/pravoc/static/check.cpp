@@ -17,7 +17,6 @@
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/check_run.h"
 #include "tools/driver/check/common_causes.h"
-#include "tools/driver/check/exported_schemas.h"
 #include "tools/driver/check/find_roots.h"
 #include "tools/driver/check/gate.h"
 #include "tools/driver/compile/installed_providers.h"
@@ -29,6 +28,7 @@
 #include "tools/pravoc/report/check_report.h"
 #include "tools/pravoc/report/fix_report.h"
 #include "tools/pravoc/report/report.h"
+#include "tools/pravoc/static/schema_loading.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {
@@ -60,26 +60,6 @@ bool read_schema_files(const CheckFlags& options, std::vector<std::shared_ptr<Sc
     out.push_back(std::move(source));
   }
   return true;
-}
-
-// One error for each cause of failure. The other roots are loaded all the same.
-std::vector<driver::Finding> load_schemas(const std::vector<std::string>& directories) {
-  std::vector<driver::Finding> errors;
-  for (const std::string& directory : directories) {
-    const std::string fault = driver::export_schemas(directory, Environment()).fault;
-    if (fault.empty()) continue;
-    const std::string message = "cannot load the schemas: " + fault;
-    auto error = std::ranges::find(errors, message, &driver::Finding::message);
-    if (error == errors.end()) {
-      error = errors.emplace(error, diag::SchemasNotLoaded.kind);
-      error->severity = Severity::Error;
-      error->category = FindingClass::Error;
-      error->message = message;
-      error->help = "run `terraform init` or `tofu init` in the root again, with the program that is on your PATH";
-    }
-    error->roots.push_back({directory, {}});
-  }
-  return errors;
 }
 
 // Empty if one of the directories has the environment.
@@ -126,8 +106,8 @@ void run_check(const CheckFlags& flags, Session& session) {
   std::optional<driver::CheckRequest> request = make_check_request(flags, session);
   CheckOutput output(flags.output, session);
   if (!request || !output.prepare(*request, flags.directories)) return;
-  std::vector<driver::Finding> load_errors;
-  if (flags.load_schemas) load_errors = load_schemas(request->roots.directories);
+  std::optional<SchemaLoading> loading;
+  if (flags.load_schemas) loading.emplace(request->roots.directories);
   FixReport fixes(flags.fix, session);
   if (!fixes.fix(*request, [&](std::vector<driver::Finding>& findings) { output.drop_baselined(findings); })) return;
   const auto report_fixes = llvm::make_scope_exit([&] { fixes.write(); });
@@ -141,7 +121,7 @@ void run_check(const CheckFlags& flags, Session& session) {
     if (finding.kind == diag::NoConfiguration.kind) finding.help += "; `DIR/...` checks the directories below DIR";
   output.suppress(result);
   driver::merge_common_causes(result.findings, result.roots.size() > 1);
-  result.findings.insert(result.findings.begin(), load_errors.begin(), load_errors.end());
+  if (loading) loading->add_findings(result);
   driver::set_gates(result, find_class(flags.fail_on));
   if (flags.listing.fails_any(result.findings)) session.exit_code = kError;
   if (flags.json) return report.write_json(result, flags.listing);

@@ -34,7 +34,7 @@ std::optional<Finding> note_installed_providers(const std::string& root, std::ve
   note.category = FindingClass::Unchecked;
   note.message = fmt::format("arguments are not fully checked for {}: no schema is loaded", choices({}, names));
   note.help =
-      has_own_init() ? "run `pravoc init`, or `pravoc check -load-schemas`" : "run `pravoc check -load-schemas`";
+      fmt::format("run {}`pravoc check -load-schemas` in `{}`", has_own_init() ? "`pravoc init` or " : "", root);
   return note;
 }
 
