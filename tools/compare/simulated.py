@@ -1,10 +1,11 @@
 """A provider with the schemas of a real one, which accepts any configuration and needs no cloud.
 
-Real providers refuse random arguments. This one answers as a function of the request alone: it computes attributes,
-requires replacements, drifts, and chains its private data. For protocol 5, two thirds of the types have the habits of
-the legacy SDK: defaults that the configuration lacks, and empty values in place of null.
+Real providers refuse random arguments. But for new ids, this one answers as a function of the request alone: it
+computes attributes, requires replacements, drifts, and chains its private data. For protocol 5, two thirds of the types
+have the habits of the legacy SDK: defaults that the configuration lacks, and empty values in place of null.
 """
 import copy
+import itertools
 import zlib
 from collections.abc import Callable, Iterable
 
@@ -97,6 +98,7 @@ def only(schemas: Schemas, types: Iterable[tuple[str, str]]) -> Schemas:
 class Simulated:
     def __init__(self, schemas: Schemas) -> None:
         self.schemas = schemas
+        self.ids = itertools.count()
 
     def call(self, configuration: str, method: str, payload: bytes) -> list[bytes]:
         response = protocol.message(f"{method}.Response")()
@@ -160,6 +162,9 @@ class Simulated:
             sloppy = legacy and part is None and not member.write_only and chance(30, "empty", attribute)
             return empty_value(member.type) if sloppy else part
         state = without_unknowns(request["planned_state"], protocol.object_type(block))
+        # pravoc does not delete an object whose id another address has.
+        if state is not None and state.get("id") == "computed":
+            state["id"] = f"id-{next(self.ids)}"
         state = rewrite(block, state, lambda _, member, part: None if member.write_only else part)
         response.new_state.msgpack = encode(rewrite(block, state, normalize))
         response.private = chained(request["planned_private"], "apply")
