@@ -22,7 +22,7 @@ ERROR = "ERROR"
 CRASH = "CRASH"
 # Marks that a value has and that `check` would not have known of.
 UNPREDICTED_MARKS = "MARKS THAT NOBODY PREDICTED"
-UNPREDICTED = re.compile(r"error: line (\d+): not all marks of .* were predicted$")
+UNPREDICTED = re.compile(r"error: line (\d+): not all marks of .* were predicted \[")
 BATCH = 500
 SECONDS_WITHOUT_AN_ANSWER = 15
 ENVIRONMENT = {"TF_CLI_CONFIG_FILE": os.devnull, "CHECKPOINT_DISABLE": "1", "NO_COLOR": "1", "TERM": "dumb", "TZ": "UTC"}
