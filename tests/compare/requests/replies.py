@@ -71,6 +71,9 @@ class Box:
     def apply(self, region, request, response):
         self.applied.append(repr((region, *map(request.get, ("prior_state", "planned_state", "planned_private")))))
         state = without_unknowns(request["planned_state"], self.type)
+        # pravoc does not delete an object whose id another address has.
+        if state and state["name"] and isinstance(request["planned_state"]["id"], Unknown):
+            state["id"] = f"id of {state['name']}"
         response.new_state.msgpack = encode(state and state | self.case.apply(state))
         response.private = request["planned_private"] + b"a"
         response.legacy_type_system = self.case.legacy

@@ -55,7 +55,7 @@ LATE_NAME = late("name = box_a.new.id")
 NAMED = box('name = "low"') + 'output "name" { value = box_a.a.name }\n'
 SHOWN = 'output "name" { value = module.m.name }\n'
 USED = SHOWN + box("name = module.m.name", name="user")
-PAIR = NAMED + box("name = box_a.a.name", name="user")
+PAIR = NAMED + box('name = "${box_a.a.name}-2"', name="user")
 FORK = 'terraform {\nrequired_providers {\nbox = { source = "fork/box" }\n}\n}\n'
 MOVED = "moved {\nfrom = box_a.a\nto = box_a.b\n}"
 ROUTES = box('routes = yamldecode(file("routes"))')
@@ -93,7 +93,8 @@ CASES = {
     "orphan-of-block-now-passed": Case(module("", OWN + box()), module(WEST, "")),
     "orphan-of-block-now-inherited": Case(module("", OWN + box()), module("", ""), code=1),
     "orphan-after-other-passed": Case(module(WEST, box()), module("", "")),
-    "surplus-instance-after-other-passed": Case(module(WEST, box("count = 2")), module("", box("count = 1"))),
+    "surplus-instance-after-other-passed": Case(
+        module(WEST, box("count = 2", "name = count.index")), module("", box("count = 1", "name = count.index"))),
     "surplus-module-after-other-passed": Case(module(WEST + "\ncount = 1", box()), module("count = 0", box())),
     "unchanged-after-other-passed": Case(module(WEST, box()), module("", box())),
     "empty-block-not-passed": Case("", module("", 'provider "box" {}\n' + box())),
@@ -118,7 +119,8 @@ CASES = {
     "other-alias-replace": Case(
         REGIONS + box("provider = box.west"), REGIONS + box('name = "x"', FIRST), replaces=("name",)),
     "other-alias-destroy": Case(REGIONS + box("provider = box.west"), REGIONS + box(), options=("-destroy",)),
-    "other-alias-gone": Case(REGIONS + box("provider = box.west", "count = 2"), box("count = 1")),
+    "other-alias-gone": Case(REGIONS + box("provider = box.west", "count = 2", "name = count.index"),
+                             box("count = 1", "name = count.index")),
     "ignore-unknown-block": Case(
         box('disk { kind = "1" }'), late(DISKS, 'lifecycle { ignore_changes = [disk[0].kind] }')),
 }
