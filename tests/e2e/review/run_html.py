@@ -278,8 +278,8 @@ class Page(unittest.TestCase):
         self.assertEqual(self.text("#others .muted"), "None were planned before the failure.")
         work.write("")
         work.apply()
-        self.open(work.plan())
-        self.assertIn("no resources", self.text("#graph-details"))
+        self.open(work.plan(), ready="#page:not([hidden])")
+        self.assertEqual((self.text("h1")[:10], self.browser.texts("#graph")), ("No changes", []))
 
 
 if __name__ == "__main__":
