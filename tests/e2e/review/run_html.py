@@ -279,7 +279,8 @@ class Page(unittest.TestCase):
         work.write("")
         work.apply()
         self.open(work.plan(), ready="#page:not([hidden])")
-        self.assertEqual((self.text("h1")[:10], self.browser.texts("#graph")), ("No changes", []))
+        self.assertIn("Plan: 0 to", self.text("h1"))
+        self.assertEqual(self.browser.texts("#graph"), [])
 
 
 if __name__ == "__main__":
