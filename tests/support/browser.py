@@ -11,7 +11,7 @@ import urllib.request
 
 import peers
 
-TAB, ENTER, CONTROL, ESCAPE = "\ue004", "\ue007", "\ue009", "\ue00c"
+TAB, ENTER, CONTROL, ESCAPE, DELETE = "\ue004", "\ue007", "\ue009", "\ue00c", "\ue017"
 # The resolver rule keeps the browser's own services off the network, and whatever a faulty page might request.
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage", "--no-proxy-server",

@@ -2,7 +2,7 @@
 "use strict";
 
 const vscode = require("vscode");
-const { LanguageClient, State } = require("vscode-languageclient/node");
+const { CloseAction, ErrorAction, LanguageClient } = require("vscode-languageclient/node");
 const { chooseServer } = require("./server.js");
 
 // By file name, because other extensions give these files different language ids.
@@ -14,7 +14,7 @@ const documentSelector = [
 
 /** @type {LanguageClient | undefined} */
 let client;
-// The server has run, and is no longer running.
+// The server has ended five times in three minutes, so the client no longer restarts it.
 let hasGivenUp = false;
 
 async function stop() {
@@ -36,11 +36,21 @@ async function start(outputChannel) {
   };
   const command = [server.command, ...(server.args ?? [])].join(" ");
   outputChannel.appendLine(`Starting ${command}`);
-  // The client restarts a server that has ended, unless that happens five times in three minutes.
-  client = new LanguageClient("pravoc", "pravoc", server, { documentSelector, outputChannel, initializationOptions });
+  /** @type {import("vscode-languageclient/node").ErrorHandler} */
+  const errorHandler = {
+    // Writes fail while a trapped server ends. After a few of those, the default handler would stop for good.
+    error: () => ({ action: ErrorAction.Continue, handled: true }),
+    async closed() {
+      const result = await defaultHandler.closed();
+      hasGivenUp = result.action === CloseAction.DoNotRestart;
+      return result;
+    },
+  };
+  const options = { documentSelector, outputChannel, initializationOptions, errorHandler };
+  client = new LanguageClient("pravoc", "pravoc", server, options);
+  const defaultHandler = client.createDefaultErrorHandler();
   try {
     await client.start();
-    client.onDidChangeState((change) => (hasGivenUp = change.newState === State.Stopped));
   } catch {
     vscode.window.showErrorMessage(`Cannot run \`${command}\`. Check the setting \`pravoc.path\`.`);
   }

@@ -12,7 +12,7 @@ import sys
 import urllib.parse
 
 import cases
-from browser import CONTROL, DIRECT, ENTER, ESCAPE, Browser
+from browser import CONTROL, DELETE, DIRECT, ENTER, ESCAPE, Browser
 from harness import PRAVOC, SOURCE, Project, built, peers
 from ports import reserved_port
 from servers import HOST, Server
@@ -118,6 +118,19 @@ SETTINGS = {
 VISIBLE_TEXT = """
   return [...document.querySelectorAll(arguments[0])].filter((e) => e.offsetHeight)
     .sort((a, b) => a.offsetTop - b.offsetTop).map((e) => e.innerText).join('\\n')"""
+# No input is known to trap the server. With this before worker.js, a `~` in a document does.
+TRAP = """{
+  const threads = require("worker_threads");
+  const receive = threads.receiveMessageOnPort;
+  // (func (export "f") unreachable)
+  const code = Buffer.from("0061736d0100000001040160000003020100070501016600000a05010300000b", "hex");
+  threads.receiveMessageOnPort = (port) => {
+    const received = receive(port);
+    if (received.message.input?.includes(0x7e)) new WebAssembly.Instance(new WebAssembly.Module(code)).exports.f();
+    return received;
+  };
+}
+"""
 HOVER = ".part.editor .monaco-hover:not(.hidden) .hover-row:not(.status-bar)"
 
 
@@ -250,17 +263,32 @@ def without_a_native_program(directory):
         editor.wait(lambda: browser.count(".squiggly-error") == 2, "the leak and the misspelt argument are marked")
         assert "ephemeral-in-resource" in (leak := editor.hover("Bearer")), leak
 
-        [first] = server.bundled_servers()
-        os.kill(int(first), signal.SIGKILL)
-        editor.wait(lambda: set(server.bundled_servers()) - {first}, "the server is started again")
-        editor.wait(lambda: browser.count(".squiggly-error") == 2, "both are marked again")
-
         editor.go_to("ownr", 1)
         browser.press(".", holding=CONTROL)
         editor.wait(lambda: "Write `owner`" in editor.text(".action-widget"), "the fix is offered")
         browser.press(ENTER)
         editor.wait(lambda: "owner =" in editor.text() and browser.count(".squiggly-error") == 1, "it is fixed")
         cases.same(len(server.exports()), 1)
+
+
+def restart_after_a_trap(directory):
+    file = Project(directory / "shop", {"main.tf": "locals {\n  name = var.missing # note\n}\n"}).path / "main.tf"
+    with CodeServer() as server, contextlib.closing(Browser()) as browser:
+        [worker] = server.path.glob("extensions/*/server/worker.js")
+        worker.write_text(worker.read_text().replace('"use strict";', '"use strict";' + TRAP))
+        editor = Editor(browser, server, file)
+        editor.wait(lambda: browser.count(".squiggly-error") == 1, "the mistake is marked")
+
+        editor.go_to("note", 0)
+        browser.press("~")
+        editor.wait(lambda: "crashed 5 times" in editor.text(".notifications-toasts"), "each new server has trapped")
+        cases.same(server.bundled_servers(), [])
+
+        editor.go_to("note", 0)
+        browser.press(f"{DELETE}mended ")
+        browser.press("s", holding=CONTROL)
+        editor.wait(server.bundled_servers, "saving starts a server")
+        assert "undeclared-variable" in (problem := editor.hover("var.missing")), problem
 
 
 def untrusted_workspace(directory):
@@ -274,4 +302,4 @@ def untrusted_workspace(directory):
 
 
 if __name__ == "__main__":
-    cases.run([hover_and_diagnostic, without_a_native_program, untrusted_workspace])
+    cases.run([hover_and_diagnostic, without_a_native_program, restart_after_a_trap, untrusted_workspace])
