@@ -137,6 +137,19 @@ TEST_CASE("a set in one arm makes one of the other, however much stands beside i
   }
 }
 
+TEST_CASE("a set that a splat selects makes one of its neighbours, but a set that it leaves out does not") {
+  const auto selected = [](const std::string& name) {
+    return result(
+        "%q = variable \"q\" : set(string)\n%a = object {x = %l, y = %l} : any\n%b = object {x = %q, y = %sl} : any\n"
+        "%t = tuple (%a, %b) : tuple([object({ x = tuple([string, string]), y = tuple([string, string]) }), "
+        "object({ x = set(string), y = list(string) })])\n"
+        "%u = splat full %t {\n  %each = each %u : any\n  %v = attr %each ." +
+        name + " : any\n  yield %v\n} : any\n%r = call tolist(%u) : list(any)");
+  };
+  CHECK(selected("x").starts_with("sens"));
+  CHECK_FALSE(selected("y").starts_with("sens"));
+}
+
 TEST_CASE("a conditional joins its condition and both arms") {
   CHECK(result("%c = const false : bool\n%r = cond %c {\n  yield %e\n} else {\n  yield %p\n} : string") == "eph");
   CHECK(result("%r = cond %s {\n  yield %o\n} else {\n  yield %p\n} : any") == "sens, .eph: eph, .sec: sens");

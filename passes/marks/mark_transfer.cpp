@@ -275,6 +275,26 @@ bool BodyMarks::is_sequence(InstId id) const {
   return true;
 }
 
+std::vector<Type> BodyMarks::possible_types(InstId id, unsigned steps) const {
+  if (!type_of(id).is_dynamic()) return {type_of(id)};
+  const Inst& inst = body_.inst(id);
+  if (steps == 0 || (inst.kind != OpKind::Attr && inst.kind != OpKind::Index && inst.kind != OpKind::Each)) return {};
+  const InstId selector = inst.kind == OpKind::Each ? body_.operand(id, 0) : id;
+  if (body_.inst(selector).operand_count == 0) return {};
+  std::vector<Type> parts;
+  for (const Type& whole : possible_types(body_.operand(selector, 0), steps - 1)) {
+    if (whole.is_collection()) {
+      parts.push_back(whole.element());
+    } else if (inst.kind == OpKind::Attr && whole.kind() == TypeKind::Object) {
+      if (const size_t at = whole.find(program_.text(NameId(inst.payload))); at != Type::npos)
+        parts.push_back(whole.elements()[at]);
+    } else if (whole.is_structural()) {
+      parts.insert(parts.end(), whole.elements().begin(), whole.elements().end());
+    }
+  }
+  return parts;
+}
+
 bool BodyMarks::may_hold_set(InstId id) const {
   constexpr unsigned kMaxSteps = 1000;
   std::vector<InstId> stack{id};
@@ -284,7 +304,7 @@ bool BodyMarks::may_hold_set(InstId id) const {
   for (unsigned steps = 0; !stack.empty() && steps < kMaxSteps; ++steps) {
     InstId at = stack.back();
     stack.pop_back();
-    if (has_set(type_of(at))) return true;
+    if (std::ranges::any_of(possible_types(at), has_set)) return true;
     OpKind kind = body_.inst(at).kind;
     if (kind == OpKind::Cond)
       for (uint32_t arm = 0; arm < 2; ++arm) push_operands(yield_of(at, arm));

@@ -51,6 +51,8 @@ class BodyMarks {
   MarkTreeId splat(InstId id);
   // Whether the value is certainly a list, set or tuple (or null), by its type or by how it is written.
   bool is_sequence(InstId id) const;
+  // Its type, or those of the parts from which it is selected in at most `steps` steps. Empty if none is known.
+  std::vector<Type> possible_types(InstId id, unsigned steps = 32) const;
   // Whether a value may be or hold a set, as far as its instructions show it.
   bool may_hold_set(InstId id) const;
   // A tree in which every node also has the marks of what is below it, as if it were a set.
