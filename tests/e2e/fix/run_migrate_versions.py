@@ -111,7 +111,8 @@ def releases(root):
 
 
 def language(root):
-    for pin, wanted in (("~> 1.5.0", "~> 1.11"), ("1.9.8", "~> 1.11"), (">= 1.3", ">= 1.3"), ("~> 0.15", None)):
+    for pin, wanted in (("~> 1.5.0", "~> 1.11"), ("1.9.8", "~> 1.11"), (">= 1.3", ">= 1.3"), (">= 1.11", ">= 1.11"),
+                        ("~> 0.15", None)):
         files = {"main.tf": SECRET + parameter("var.pw"),
                  "versions.tf": block("terraform", f'required_version = "{pin}"')}
         project = Sources(root, files)
@@ -119,6 +120,8 @@ def language(root):
         good = (f'"{wanted}"' in project.read("versions.tf") and "_wo" in project.read("main.tf") if wanted else
                 project.contents() == files and "cannot be raised" in answer.stderr)
         expect(f"required_version {pin}", good, answer)
+        expect(f"a note only if {pin} still allows an older release",
+               ("OpenTofu 1.11" in " ".join(answer.stderr.split())) == (pin == ">= 1.3"), answer)
 
 
 def body(root):

@@ -130,6 +130,12 @@ void ReleasePlanner::meet_language(MigrationDraft& draft) {
                           files_.sources().name(requirement.range.file));
     draft.caveats.insert("`required_version` is raised to 1.11.");
   }
+  const auto allows_older = [](const auto& stated) {
+    return is_acceptable(release_of("1.10.99"), parsed_constraints(stated.first));
+  };
+  if (language_->requirements.empty() &&
+      std::ranges::all_of(compilation_.terraform().root().required_versions, allows_older))
+    draft.caveats.insert("The configuration then needs Terraform or OpenTofu 1.11.");
 }
 
 bool ReleasePlanner::rewrite(MigrationDraft& draft, const Requirement& requirement, const std::string& text) {
