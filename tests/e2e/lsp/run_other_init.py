@@ -123,16 +123,30 @@ class AfterTerraform(Case):
                           REAL=peers.program("terraform-1.5"))
         self.assertEqual(list(self.home.glob("cache/exported/*")), [])
 
-    def test_a_root_without_schemas_fails_the_last_gate(self):
+    def test_a_root_without_schemas_is_an_error(self):
         self.project.write({"main.tf": ROOT.replace("ownr", "owner"), "later/main.tf": ROOT.replace("ownr", "owner")})
         self.init()
         self.project.run("check", "-load-schemas", "-fail-on=unchecked")
-        self.project.run("check", "-load-schemas", "-fail-on=advice", "./...")
-        self.project.says("check -load-schemas -fail-on=unchecked ./...", "later`: a provider is not installed", code=1)
+        self.project.run("check", "-fail-on=unchecked", "./...")
+        self.project.says("check -load-schemas -fail-on=secret ./...", "later`: `.terraform.lock.hcl` is missing",
+                          code=1)
         lock = self.project.read(".terraform.lock.hcl")
-        for changed in (lock.replace('"1.26.0"', '"1.25.0"'), "<<<<<<< HEAD\n" + lock):
+        for changed, why in ((lock.replace('"1.26.0"', '"1.25.0"'), "1.25.0 is not installed in `.terraform`"),
+                             (lock.replace("cyrilgdn", "other"), "postgresql` is not in `.terraform.lock.hcl`"),
+                             ("<<<<<<< HEAD\n" + lock, "is damaged")):
             self.project.write(".terraform.lock.hcl", changed)
-            self.project.says("check -load-schemas -strict", "[schemas-not-loaded]", code=1)
+            self.project.says("check -load-schemas", why, "[schemas-not-loaded]", code=1)
+
+    def test_a_helper_of_tests_needs_no_init(self):
+        helper = ROOT.replace('  backend "http" {}\n', "")
+        self.project.write({"main.tf": ROOT.replace("ownr", "owner"),
+                            "tests/setup/main.tf": helper.replace("ownr", "owner"),
+                            "tests/a.tftest.hcl": 'run "a" {\n  module {\n    source = "./tests/setup"\n  }\n}\n'})
+        self.init()
+        self.project.run("check", "-load-schemas", "./...")
+        self.project.says("check -load-schemas -no-tests ./...", "[schemas-not-loaded]", code=1)
+        self.project.write("tests/setup/main.tf", helper)
+        self.project.says("check -load-schemas ./...", "[unknown-argument]", code=1)
 
     def test_installed_modules_are_used(self):
         self.project.write({"../module/main.tf": 'variable "size" {}\noutput "size" { value = var.size }\n',

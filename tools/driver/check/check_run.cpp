@@ -50,8 +50,7 @@ struct RootCandidate {
   std::vector<size_t> called_roots;
   RootSummary summary;
   std::vector<Finding> findings;
-  std::vector<std::string> own_files;  // of its root module and its variables
-  std::map<std::string, std::string> unknown_providers;
+  std::vector<std::string> own_files;       // of its root module and its variables
   std::vector<std::string> variable_files;  // the real paths of those that it was evaluated with
   std::vector<std::string> units;           // likewise
   StateSummary links;
@@ -174,8 +173,8 @@ class CheckRun {
       if (links_states()) add_state_reads(*variant, root->guesses, candidate.links);
       summarise(*variant, candidate);
     }
-    candidate.unknown_providers = providers_without_schema(*root);
-    candidate.summary.lacks_schemas = !candidate.unknown_providers.empty();
+    candidate.summary.unknown_providers = providers_without_schema(*root);
+    candidate.summary.test_helpers = test_helper_directories(*root->compilation);
     candidate.units = root->units;
     candidate.summary.library = root->library;
     candidate.summary.is_evaluated = !root->is_stopped_by_errors;
@@ -381,7 +380,8 @@ class CheckRun {
       for (Finding& finding : std::exchange(root->findings, {}))
         findings.add(std::move(finding), root->summary.directory);
       for (const std::string& path : root->own_files) findings.add_reader(path, root->summary.directory);
-      for (const auto& [address, release] : root->unknown_providers) result.unknown_providers[address].insert(release);
+      for (const auto& [address, release] : root->summary.unknown_providers)
+        result.unknown_providers[address].insert(release);
       result.roots.push_back(std::move(root->summary));
     }
     for (Finding& finding : of_units) findings.add(std::move(finding), "");

@@ -35,10 +35,11 @@ struct RootSummary {
   bool library = false;  // checked as a module
   bool has_own_state = false;
   bool is_evaluated = true;  // false: errors have kept `check` from trying its values
-  bool lacks_schemas = false;
   size_t modules = 0;
-  size_t resources = 0;        // of the variant that has the most
-  std::set<std::string> tags;  // that it was loaded with
+  size_t resources = 0;                                  // of the variant that has the most
+  std::set<std::string> tags;                            // that it was loaded with
+  std::map<std::string, std::string> unknown_providers;  // see providers_without_schema()
+  std::vector<std::string> test_helpers;                 // see test_helper_directories()
 };
 
 struct CheckResult {

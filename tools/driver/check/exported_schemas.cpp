@@ -19,6 +19,7 @@
 #include "frontend/files/files.h"
 #include "frontend/terraform/index/owner.h"
 #include "ir/base/version.h"
+#include "ir/schema/builtin_schemas.h"
 #include "runtime/install/lock/lock_file.h"
 #include "runtime/provider/schema_cache.h"
 #include "runtime/provider/schema_file.h"
@@ -246,6 +247,19 @@ std::vector<std::string> exportable_providers(const std::string& directory, cons
 
 std::string installed_entries(const std::string& directory, const Environment& environment) {
   return installed_part_of_lock(directory, environment).text();
+}
+
+std::string why_not_exportable(const std::string& directory, const Environment& environment, std::string_view address) {
+  SourceManager sources;
+  Diagnostics faults;
+  const LockFile lock = install::read_lock_file(environment.resolve(directory), sources, faults);
+  if (faults.has_errors()) return fmt::format("`{}` is damaged", install::kLockFileName);
+  if (lock.providers.empty()) return fmt::format("`{}` is missing or empty", install::kLockFileName);
+  for (const auto& [locked, entry] : lock.providers)
+    if (const std::string text = locked.to_string(); text == address || text == in_other_registry(address))
+      return fmt::format("`{}` {} is not installed in `{}`", locked.short_text(), entry.version.to_string(),
+                         tfindex::data_directory_of("."));
+  return fmt::format("`{}` is not in `{}`", provider_shorthand(address), install::kLockFileName);
 }
 
 SchemaExport export_schemas(const std::string& directory, const Environment& environment) {

@@ -20,6 +20,9 @@ std::vector<std::string> exportable_providers(const std::string& directory, cons
 // Their entries of the lock file. While this text stays the same, export_schemas() has nothing new to do.
 std::string installed_entries(const std::string& directory, const Environment& environment);
 
+// Why exportable_providers() lacks this one.
+std::string why_not_exportable(const std::string& directory, const Environment& environment, std::string_view address);
+
 struct SchemaExport {
   bool has_news = false;
   std::string fault;  // of the first provider that has failed; empty if none has

@@ -1,6 +1,5 @@
 // What `check` and the editor know of the providers of a root, without starting one. In order of precedence:
-//   1. files given with `-schemas`, installed providers and exported_schemas.h: exact, so arguments are checked by
-//   them;
+//   1. files given with `-schemas`, installed providers and exported_schemas.h: exact, so they cause errors;
 //   2. the built-in providers (tools/driver/compile/assumed_schemas.h): they only tell which values are sensitive;
 //   3. the index (ir/schema/schema_index.h): partial, so it causes warnings only.
 // A caller passes the first to compile_loaded(), which applies the other two.

@@ -1,4 +1,4 @@
-// `check -load-schemas`. The user has asked for exact schemas, so each root that is left without them gets a finding.
+// `check -load-schemas`. The user has asked for exact schemas, so each root that is left without them is an error.
 #pragma once
 
 #include <map>
