@@ -74,7 +74,7 @@ void add_workspace_tag_option(CLI::App& command, std::vector<std::string>& tags)
 // A message of the parser's, with one dash before long options again.
 std::string one_dash_help(std::string help);
 
-// Whether a command, by its name, tells what happens as the others here do: with -json as JSON.
+// Whether the command of this name runs a plan or an apply. With -json, those report even a usage error as JSON.
 bool is_run_command(std::string_view name);
 
 }  // namespace pravo::cli
