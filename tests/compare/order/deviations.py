@@ -1,4 +1,4 @@
-"""Separates the differences that docs/reference/deviations.md lists as intended."""
+"""Separates the differences that docs/reference/deviations.md and docs/internals/deviations.md list as intended."""
 import dataclasses
 import re
 
@@ -15,6 +15,14 @@ def is_imported(address, batch):
     return re.search(rf"to = {re.escape(address)}$", "".join(batch.files("edit").values()), re.MULTILINE)
 
 
+def awaits_source_of_import(finding, batch):
+    """Whether the delete that is not awaited is of a resource that the `for_each` of an import has named."""
+    deleted = re.search(r"does not wait for delete ([\w.]+)", str(finding))
+    text = "".join(batch.files("create").values())
+    return deleted and "create_before_destroy = true" in text and re.search(
+        rf"^import {{\n.*\n  for_each = .*{re.escape(deleted[1])}\b", text, re.MULTILINE)
+
+
 def reason(finding, batch):
     if not (indexes := sorted(owners(finding.subject))):
         return None
@@ -26,6 +34,8 @@ def reason(finding, batch):
     if (is_imported(finding.subject, batch) and is_untargeted(finding.subject, batch.options(finding.step))
             and (finding.kind == "dependencies" or finding.detail.startswith("Terraform delete, pravoc none"))):
         return "an object does not record what its import id refers to"
+    if finding.kind == "early" and awaits_source_of_import(finding, batch):
+        return "the `for_each` of an import passes create_before_destroy on"
     if finding.kind != "action":
         return None
     if finding.detail.startswith("Terraform delete, pravoc none; it warns: not destroying"):
