@@ -28,8 +28,9 @@ import time
 
 from aws_names import Names
 from aws_server import Server
+from beside_terraform import state_of
 from expectations import plugin_mirror
-from run_plan_json import argued, paths_that_differ
+from run_plan_json import argued, paths_that_differ, without_forgotten
 from scenario import split
 
 HERE = pathlib.Path(__file__).parent
@@ -127,6 +128,8 @@ class Run:
         document = json.loads(self.call("show", "-json", *shown))
         if self.name.startswith("terraform"):
             without_secret_literals(document.get("configuration", {}))
+            if shown:
+                without_forgotten(document)
         self.note(what, without_differences(document))
 
     def plan(self, what):
@@ -136,7 +139,7 @@ class Run:
     def step(self, name):
         self.plan(f"{name}: plan")
         self.call("apply", "saved")
-        state = json.loads((self.directory / "terraform.tfstate").read_text())
+        state = state_of(self.directory / "terraform.tfstate", ignored=["pravo_write_only"])
         self.note(f"{name}: state file", {"outputs": state["outputs"], "resources": by_address(state["resources"])})
 
     def steps(self, services):
