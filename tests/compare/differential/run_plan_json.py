@@ -49,8 +49,7 @@ def argued(document, files):
         if isinstance(change["change"].get("after_sensitive"), dict):
             change["change"]["after_sensitive"].pop("output", None)
     for resource in document.get("planned_values", {}).get("root_module", {}).get("resources", []):
-        if isinstance(resource["sensitive_values"], dict):
-            resource["sensitive_values"].pop("output", None)
+        resource["sensitive_values"].pop("output", None)
     if any("generated_config" in change["change"] for change in document.get("resource_changes", [])):
         # pravoc plans with the file that it has written, Terraform without.
         document.pop("configuration", None)
