@@ -119,9 +119,10 @@ void run_check(const CheckFlags& flags, Session& session) {
   driver::report_unused_tags(request->root, result);
   for (driver::Finding& finding : result.findings)
     if (finding.kind == diag::NoConfiguration.kind) finding.help += "; `DIR/...` checks the directories below DIR";
+  // Its errors keep a baseline from losing the findings that need a schema.
+  if (loading) loading->add_findings(result);
   output.suppress(result);
   driver::merge_common_causes(result.findings, result.roots.size() > 1);
-  if (loading) loading->add_findings(result);
   driver::set_gates(result, find_class(flags.fail_on));
   if (flags.listing.fails_any(result.findings)) session.exit_code = kError;
   if (flags.json) return report.write_json(result, flags.listing);
