@@ -24,6 +24,7 @@ resource "postgresql_database" "shop" {
   ownr = "app"
 }
 """
+HELPER_RUN = 'run "a" {\n  module {\n    source = "./tests/setup"\n  }\n}\n'
 SECRET = "hunter2-Zq81x"
 
 
@@ -141,12 +142,31 @@ class AfterTerraform(Case):
         helper = ROOT.replace('  backend "http" {}\n', "")
         self.project.write({"main.tf": ROOT.replace("ownr", "owner"),
                             "tests/setup/main.tf": helper.replace("ownr", "owner"),
-                            "tests/a.tftest.hcl": 'run "a" {\n  module {\n    source = "./tests/setup"\n  }\n}\n'})
+                            "tests/a.tftest.hcl": HELPER_RUN})
         self.init()
-        self.project.run("check", "-load-schemas", "./...")
+        self.assertFalse(self.project.json("check", "-load-schemas", "-json", "./...").get("unknown_providers"))
         self.project.says("check -load-schemas -no-tests ./...", "[schemas-not-loaded]", code=1)
         self.project.write("tests/setup/main.tf", helper)
         self.project.says("check -load-schemas ./...", "[unknown-argument]", code=1)
+
+    def test_a_helper_of_tests_needs_the_init_of_its_root(self):
+        self.project.write({"main.tf": "locals {}\n", "tests/setup/main.tf": ROOT.replace('  backend "http" {}\n', ""),
+                            "tests/a.tftest.hcl": HELPER_RUN})
+        self.project.says("check -load-schemas ./...", "[schemas-not-loaded]", "`exclude`", code=1)
+        self.project.write("pravoc.hcl", 'check {\n  exclude = ["tests"]\n}\n')
+        self.project.run("check", "-load-schemas", "./...")
+
+    def test_a_baseline_loses_nothing_without_schemas(self):
+        self.project.write(ROOT.replace("ownr", "owner") + 'resource "postgresql_role" "app" {\n  name = "app"\n'
+                           '  password = var.token\n}\nvariable "token" {\n  sensitive = true\n}\n')
+        self.init()
+        update = ("check", "-load-schemas", "-baseline=known.json", "-update-baseline")
+        self.project.run(*update)
+        self.assertIn("secret-in-state", known := self.project.read("known.json"))
+        (self.project.path / ".terraform.lock.hcl").unlink()
+        self.assertIn(" 0 removed", self.project.run(*update, code=1).stderr)
+        self.assertLessEqual(set(known.replace(",", "").splitlines()),
+                             set(self.project.read("known.json").replace(",", "").splitlines()))
 
     def test_installed_modules_are_used(self):
         self.project.write({"../module/main.tf": 'variable "size" {}\noutput "size" { value = var.size }\n',
@@ -154,7 +174,9 @@ class AfterTerraform(Case):
         for command in ("init -q", "add .", "-c user.name=a -c user.email=a@example.com commit -qm first"):
             subprocess.run(["git", *command.split()], cwd=self.home / "module", check=True)
         self.project.says("check", "Run `terraform get` or `tofu get`", "run `terraform init`")
+        self.project.says("check -load-schemas -fail-on=secret", "a remote module is not installed", code=1)
         self.project.run("get", program=peers.program(self.other))
+        self.project.run("check", "-load-schemas")
         self.project.write(self.project.read("main.tf").replace("size", "sise"))
         found = [one["code"] for one in self.project.json("check", "-json", code=1)["diagnostics"]]
         self.assertNotIn("module-not-installed", found)

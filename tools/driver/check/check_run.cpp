@@ -174,6 +174,7 @@ class CheckRun {
       summarise(*variant, candidate);
     }
     candidate.summary.unknown_providers = providers_without_schema(*root);
+    candidate.summary.lacks_modules = root->compilation->circumstances.uninstalled_modules.has_value();
     candidate.summary.test_helpers = test_helper_directories(*root->compilation);
     candidate.units = root->units;
     candidate.summary.library = root->library;

@@ -34,7 +34,8 @@ struct RootSummary {
   bool read = false;     // false: the directory is missing or has no source file
   bool library = false;  // checked as a module
   bool has_own_state = false;
-  bool is_evaluated = true;  // false: errors have kept `check` from trying its values
+  bool is_evaluated = true;    // false: errors have kept `check` from trying its values
+  bool lacks_modules = false;  // a remote one is not installed
   size_t modules = 0;
   size_t resources = 0;                                  // of the variant that has the most
   std::set<std::string> tags;                            // that it was loaded with
