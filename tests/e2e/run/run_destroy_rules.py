@@ -70,6 +70,20 @@ class DestroyFalse(DestroyCase):
             self.assertEqual("[destroy-left-objects]" in said, code == 1)
             self.assertEqual((self.destroyed(), self.project.state()["resources"]), (1, []))
 
+    def test_a_destroy_keeps_what_a_removed_block_keeps(self):
+        self.project.write({"main.tf": resource("") + resource("", name="b") + 'module "m" { source = "./m" }',
+                            "m/main.tf": resource("")})
+        self.project.apply()
+        removed = "removed {\nfrom = %s\nlifecycle { destroy = %s }\n}\n"
+        text = (removed % ("terraform_data.a", "false") + removed % ("terraform_data.b", "true") +
+                removed % ("module.m", "false"))
+        self.project.write(text + resource(""))
+        self.project.says(DESTROY, "[removed-still-declared]", code=1)
+        self.project.write(text)
+        self.assertEqual(self.actions("-destroy"), [["forget"], ["delete"], ["forget"]])
+        self.project.says(DESTROY, "[objects-forgotten]", "1 destroyed")
+        self.assertEqual(self.project.state()["resources"], [])
+
 
 class ComputedProtection(DestroyCase):
     def setUp(self):

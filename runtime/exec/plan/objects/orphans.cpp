@@ -27,7 +27,9 @@ void Orphans::plan_all() {
       if (!records_.coverage.is_orphan(*resource, instance)) continue;
       const ActionReason reason =
           with_.is_destroy() ? ActionReason::None : orphan_reason(resource->address, instance.key, has_module);
-      const bool forget = with_.plan.mode == PlanMode::Normal && records_.destroys.is_kept(resource->address);
+      // The clean-up of a test destroys all that the test has created.
+      const bool forget = (with_.is_destroy() ? with_.context.test == nullptr : !with_.is_refresh()) &&
+                          records_.destroys.is_kept(resource->address);
       if (instance.current) add({{resource->address, instance.key}, {}, resource, &*instance.current, reason, forget});
       add_deposed(*resource, instance, forget);
     }
