@@ -45,6 +45,14 @@ constexpr std::string_view kIdentitySettings[] = {"access_key",
 // Every backend that has one of these needs it, and no environment variable can set it.
 constexpr std::string_view kRequiredSettings[] = {"bucket", "container_name", "key", "path", "storage_account_name"};
 
+// Nothing if the state cannot be read.
+std::optional<std::string> lineage_at(const StatePlace& place, const std::string& workspace) {
+  Diagnostics ignored;
+  std::optional<runtime::StateBackend> backend = open_state(place, workspace, {}, StateAccess::Read, ignored);
+  const auto state = backend ? runtime::StateManager(std::move(*backend)).read(ignored) : std::nullopt;
+  return state ? std::optional(state->lineage) : std::nullopt;
+}
+
 // False after an error.
 bool read_local_arguments(Compilation& c, const BackendInitOptions& options) {
   if (options.arguments.empty()) return true;
@@ -53,7 +61,13 @@ bool read_local_arguments(Compilation& c, const BackendInitOptions& options) {
     return false;
   }
   c.backend_arguments = load::read_backend_arguments(options.arguments, c.terraform(), c.sources, c.names, c.diags);
-  if (!c.terraform().root().backend) c.diags.emit({}, diag::BackendArgumentsUnused);
+  if (!c.terraform().root().backend) {
+    Diagnostics unused;
+    unused.emit({}, diag::BackendArgumentsUnused);
+    // A root with a local state creates nothing again, and the option may be meant for other roots.
+    if (!lineage_at(default_place(c), likely_workspace(c)).value_or("").empty()) unused.set_severity(Severity::Warning);
+    c.diags.append(std::move(unused));
+  }
   return !c.diags.has_errors();
 }
 
@@ -128,14 +142,6 @@ std::optional<BackendTarget> local_target(Compilation& c, const BackendInitOptio
   if (recorded && !options.reconfigure && is_record_current(c)) target.place.local = *recorded;
   target.is_recorded_place = recorded == target.place.local;
   return target;
-}
-
-// Nothing if the state cannot be read.
-std::optional<std::string> lineage_at(const StatePlace& place, const std::string& workspace) {
-  Diagnostics ignored;
-  std::optional<runtime::StateBackend> backend = open_state(place, workspace, {}, StateAccess::Read, ignored);
-  const auto state = backend ? runtime::StateManager(std::move(*backend)).read(ignored) : std::nullopt;
-  return state ? std::optional(state->lineage) : std::nullopt;
 }
 
 // A server may keep a state of one name for each user. The old credentials tell, if they still work.
