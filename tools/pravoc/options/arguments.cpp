@@ -132,6 +132,11 @@ void settle_empty_values(const CLI::App& app, std::vector<std::string>& argument
     if (option->get_items_expected_max() > 1) throw CLI::ValidationError(*at + "= requires a value after the `=`");
     at = arguments.insert(at + 1, "");
   }
+  const auto is_empty_state = [](const std::string& option, const std::string& value) {
+    return (option == "--state" || option == "--state-out") && value.empty();
+  };
+  if (const auto at = std::ranges::adjacent_find(arguments, is_empty_state); at != arguments.end())
+    throw CLI::ValidationError(*at + " requires a file; omit the option to use the state of the backend");
 }
 
 void let_last_value_win(CLI::App& app) {

@@ -16,7 +16,8 @@ namespace pravo::cli {
 std::vector<std::string> normalise_arguments(const std::vector<std::string>& arguments);
 
 // `--name=`, as an unset variable of the shell leaves it: CLI11 would take the next word for the value, and a flag for
-// true. An option of one value gets an empty one. Throws CLI::ValidationError for flags and for options that add up.
+// true. An option of one value gets an empty one. Throws CLI::ValidationError for flags, for options that add up,
+// and for the name of a state, since the run would use another state.
 void settle_empty_values(const CLI::App& app, std::vector<std::string>& arguments);
 
 // Of an option with one value the last counts, so that what is typed wins over TF_CLI_ARGS. For all commands.
