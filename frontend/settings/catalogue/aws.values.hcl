@@ -269,10 +269,9 @@ must_be_policy "bucket-policy" {
 
 must_hold "secret-recovery-window" {
   targets   = ["aws_secretsmanager_secret.name"]
-  severity  = "warning"
-  when      = action == "replace" && value == old.name
-  condition = old.recovery_window_in_days == 0
-  message   = "the replaced secret keeps the name `${value}` until its recovery window ends"
+  when      = action == "replace" && value == old.name && try(new.region == old.region, true)
+  condition = coalesce(old.recovery_window_in_days, 0) == 0
+  message   = "the replaced secret keeps the name `${value}` until its recovery window ends, so choose another name"
 }
 
 must_hold "storage-grows" {
