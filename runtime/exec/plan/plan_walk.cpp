@@ -179,10 +179,11 @@ void PlanWalk::plan(const QueryPlan&) {
 
 // Moves the records, and checks `-target` and `-exclude` against them.
 bool PlanWalk::settle_addresses() {
+  if (!moves_.apply()) return false;
   // A target may be a resource whose block is being generated. The next plan checks it.
-  if (!options_.generate_config && !check_named_blocks(parts_)) return false;
+  if (!options_.generate_config && !check_named_blocks(parts_, moves_.record())) return false;
   if (plan_.is_limited()) diags_.emit({}, diag::PartialPlan);
-  if (!moves_.apply() || !moves_.are_all_selected() || !moves_.can_defer()) return false;
+  if (!moves_.are_all_selected() || !moves_.can_defer()) return false;
   select_providers_of_orphans(plan_);
   return !diags_.has_errors();
 }

@@ -100,22 +100,43 @@ std::string existing_blocks(const PlanParts& with, const TargetAddress& option) 
   return there.empty() ? "" : "available resources: " + choices(written, std::move(there));
 }
 
-void report_unnamed(const PlanParts& with, const TargetAddress& option, std::string note) {
-  auto report = with.selection.has_targets() ? with.diags.emit({}, diag::TargetUnmatched, option.to_string())
-                                             : with.diags.emit({}, diag::ExcludeUnmatched, option.to_string());
+// A plan with a move has to name the old address as well.
+void find_old_addresses(const PlanParts& with, const MoveRecord& moved, std::vector<bool>& found) {
+  for (const auto& [now, before] : moved.previous)
+    with.selection.named().for_each_containing(*with.context.program.addresses->parse_instance(before),
+                                               [&](size_t index) { found[index] = true; });
+}
+
+// A module may have no resources.
+bool is_declared_module(const PlanParts& with, const TargetAddress& option) {
+  for (uint32_t m = 0; option.whole_module && m < with.modules.size(); ++m)
+    if (with.modules[m].address == option.module->static_text()) return true;
+  return false;
+}
+
+// A target that `may_be_right` only gets a warning, and so does one that an earlier round may have destroyed.
+void report_unnamed(const PlanParts& with, const TargetAddress& option, std::string note, bool may_be_right = false) {
+  Diagnostics found;
+  const bool is_target = with.selection.has_targets();
+  auto report = is_target ? found.emit({}, diag::TargetUnmatched, option.to_string())
+                          : found.emit({}, diag::ExcludeUnmatched, option.to_string());
   if (!note.empty()) report.note({}, std::move(note));
+  if (is_target && (may_be_right || with.options.follows_round)) found.set_severity(Severity::Warning);
+  with.diags.append(std::move(found));
 }
 
 }  // namespace
 
-bool check_named_blocks(const PlanParts& with) {
+bool check_named_blocks(const PlanParts& with, const MoveRecord& moved) {
   if (!with.selection.active()) return true;
   const size_t errors = with.diags.error_count();
-  const std::vector<bool> known = with.selection.known(with.plan.prior);
+  std::vector<bool> known = with.selection.known(with.plan.prior);
+  find_old_addresses(with, moved, known);
   size_t reports = 0;
   for (size_t i = 0; i < known.size(); ++i) {
     const TargetAddress& option = with.selection.named().addresses()[i];
-    if (!known[i]) report_unnamed(with, option, reports++ < kMaxListings ? existing_blocks(with, option) : "");
+    if (!known[i] && !is_declared_module(with, option))
+      report_unnamed(with, option, reports++ < kMaxListings ? existing_blocks(with, option) : "");
   }
   return with.diags.error_count() == errors;
 }
@@ -134,10 +155,7 @@ void check_named_instances(const PlanParts& with, const MoveRecord& moved) {
     if (scopes.empty()) return;
     for (const StateInstance& instance : resource.instances) add(scopes, {resource.address, instance.key});
   });
-  // A plan with a move has to name the old address as well.
-  for (const auto& [now, before] : moved.previous)
-    named.for_each_containing(*with.context.program.addresses->parse_instance(before),
-                              [&](size_t index) { found[index] = true; });
+  find_old_addresses(with, moved, found);
   std::vector<std::vector<ModuleInstance*>> instances_of(with.modules.size());
   for (uint32_t m = 0; !with.is_destroy() && m < with.instances.module_count(); ++m)
     if (with.instances.has_module(m))
@@ -173,11 +191,14 @@ void check_named_instances(const PlanParts& with, const MoveRecord& moved) {
       ++reports;
       continue;
     }
-    // Where there is no instance at all, an exclude leaves nothing to chance.
+    // Where there is no instance at all, an exclude leaves nothing to chance. An import reports its own target.
     if (!(option.has_keys() || there->by_path) || !there->complete ||
-        (there->instances.empty() && !with.selection.has_targets()))
+        (there->instances.empty() && !with.selection.has_targets()) ||
+        std::holds_alternative<ImportPlan>(with.options.kind))
       continue;
-    report_unnamed(with, option, listed.empty() ? "" : available(option, listed));
+    // A destroy knows only the keys of the state, so the instance may be declared and already gone.
+    report_unnamed(with, option, listed.empty() ? "" : available(option, listed),
+                   /*may_be_right=*/with.is_destroy() || there->instances.empty());
     ++reports;
   }
 }

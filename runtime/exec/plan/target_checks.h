@@ -8,7 +8,7 @@
 namespace pravo::runtime {
 
 // By names alone, before anything is read. False after an error.
-bool check_named_blocks(const PlanParts& with);
+bool check_named_blocks(const PlanParts& with, const MoveRecord& moved);
 // By keys, once the instances are known: those of the state, and those that the configuration has now.
 void check_named_instances(const PlanParts& with, const MoveRecord& moved);
 // Reports an unknown configuration that the apply could not complete, since the targets leave out an instance that it

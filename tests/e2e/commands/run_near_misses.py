@@ -35,17 +35,18 @@ class Addresses(ProjectCase):
 
     def test_misspelt_group_of_a_specification(self):
         self.write("main.cue", SPECIFICATION)
-        self.says("plan -target=zoens", "did you mean `zones`?")
+        self.says("plan -target=zoens", "did you mean `zones`?", code=1)
 
     def test_misspelt_selections(self):
         self.write({"main.tf": WEB + block('module "network"', 'source = "./m"'), "m/main.tf": WEB})
         for typed, meant in (("terraform_data.wbe", "terraform_data.web"), ("terraform_dta.web", "terraform_data.web"),
                              ("module.netwrok", "module.network"),
                              ("module.netwrok.terraform_data.web", "module.network.terraform_data.web")):
-            self.says(f"plan -target={typed}", f"did you mean `{meant}`?")
+            self.says(f"plan -target={typed}", f"did you mean `{meant}`?", code=1)
             self.says(f"plan -exclude={typed}", f"did you mean `{meant}`?", "could be changed", code=1)
         for typed in ("terraform_data.cache", 'terraform_data.wbe["blue"]'):
-            self.assertNotIn("did you mean", self.says(f"plan -target={typed}", "available", "`terraform_data.web`"))
+            said = self.says(f"plan -target={typed}", "available", "`terraform_data.web`", code=1)
+            self.assertNotIn("did you mean", said)
 
 
 class Settings(ProjectCase):

@@ -47,7 +47,8 @@ def target_file(n):
 
 
 def target_file_of_missing_keys(n):
-    return ({"main.tf": counted(n), "list": lines(n, 'terraform_data.r["#"]')}, ["-target-file=list"], "No changes")
+    return ({"main.tf": counted(n), "list": lines(n, 'terraform_data.r["#"]'),
+             "terraform.tfstate": state(("", "r", range(n)))}, ["-destroy", "-target-file=list"], "No changes")
 
 
 def exclude_file_of_modules(n):

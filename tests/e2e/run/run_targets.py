@@ -170,8 +170,10 @@ def refused(directory):
     }.items():
         answer = run(PRAVOC, directory, *arguments)
         expect(f"refused: {arguments}", answer.returncode == 1 and message in answer.stderr, answer)
-    answer = run(PRAVOC, directory, "plan", "-target=terraform_data.aa")
-    expect("a target that names nothing", "[target-unmatched]" in answer.stderr, answer)
+    for command in ("plan", "apply -auto-approve", "destroy -auto-approve"):
+        answer = run(PRAVOC, directory, *command.split(), "-target=terraform_data.a", "-target=terraform_data.aa")
+        expect(f"{command} refuses a target that names nothing", answer.returncode == 1
+               and "[target-unmatched]" in answer.stderr, answer)
 
 
 def mistyped(directory):
@@ -191,13 +193,21 @@ def mistyped(directory):
         expect(f"destroy refuses to leave out {address}", answer.returncode == 1 and state.read_text() == before
                and "[exclude-unmatched]" in answer.stderr and f"{there}`" in answer.stderr, answer)
         answer = run(PRAVOC, directory, "destroy", "-auto-approve", f"-target={address}")
-        expect(f"destroy warns of the target {address}", answer.returncode == 0 and state.read_text() == before
+        expect(f"destroy reports the target {address}, and fails unless it may be gone already",
+               answer.returncode == (0 if there else 1) and state.read_text() == before
                and "[target-unmatched]" in answer.stderr and f"{there}`" in answer.stderr, answer)
     answer = run(PRAVOC, directory, "plan", "-target=module.n[0]")
-    expect("plan warns of a target", "[target-unmatched]" in answer.stderr and 'module.n["k1"]' in answer.stderr, answer)
+    expect("plan refuses a target", answer.returncode == 1 and "[target-unmatched]" in answer.stderr
+           and 'module.n["k1"]' in answer.stderr, answer)
     file = pathlib.Path(directory, "main.tf")
-    file.write_text(CONFIGURATION.replace("count = 2", "count = 0"))
+    file.write_text(CONFIGURATION.replace("count = 2", "count = 0") + 'module "bare" { source = "./bare" }\n')
+    pathlib.Path(directory, "bare").mkdir()
+    pathlib.Path(directory, "bare/main.tf").write_text('output "o" { value = 1 }\n')
     run(PRAVOC, directory, "apply", "-auto-approve")
+    for address in ("terraform_data.c", "terraform_data.c[0]", "module.bare"):
+        for command in ("plan", "destroy -auto-approve"):
+            answer = run(PRAVOC, directory, *command.split(), f"-target={address}")
+            expect(f"{command} accepts the target {address}, which has no instance", answer.returncode == 0, answer)
     answer = run(PRAVOC, directory, "plan", "-exclude=terraform_data.c[0]")
     expect("where there is no instance, any may be left out", answer.returncode == 0, answer)
     answer = run(PRAVOC, directory, "plan", "-replace=terraform_data.many")
