@@ -165,6 +165,7 @@ class Contract(contract_repository.RepositoryContract):
             return
         checkout.run("workspace", "new", "blue")
         other = self.checkout(RELEASE)
+        self.assertIn("[workspace-missing]", other.apply(code=1, TF_WORKSPACE="bleu").output)
         self.assertEqual(other.run("workspace", "list").output.split(), ["*", "default", "blue"])
         running = self.hold(checkout, "-var=release=b1")
         other.run("plan", "-detailed-exitcode")

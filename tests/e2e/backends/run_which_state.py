@@ -67,9 +67,30 @@ class WhichState(WorkingDirectory):
             self.environment["TF_WORKSPACE"] = "prod"
             self.assertIn("[workspace-overridden]", self.answering("2", "init", code=1))
             self.answering("prod", "init")
-            for command in ("init", "plan"):
-                self.assertRegex(self.call(command, 0).stderr, r"`production`.*\[new-workspace\]")
+            self.assertRegex(self.call("init", 0).stderr, r"`production`.*\[new-workspace\]")
+            for command in ("plan", "apply -auto-approve", "destroy -auto-approve"):
+                self.assertRegex(self.call(command, 1).stderr, r"(?s)\[workspace-missing\].*`production`")
+            self.refused("workspace-overridden", "workspace select -or-create other")
+            for _ in range(2):
+                self.ok("workspace select -or-create prod")
+            self.assertEqual(self.call("apply -auto-approve", 0).stderr, "")
             del self.environment["TF_WORKSPACE"]
+            self.ok("workspace select default")
+            self.fresh_checkout()
+
+    def test_the_first_workspace_needs_no_command(self):
+        self.assertIn("[new-workspace]", self.call("apply -auto-approve", 0, TF_WORKSPACE="first").stderr)
+
+    def test_backend_settings_without_a_backend_block(self):
+        self.refused("backend-arguments-unused", "init -backend-config=bucket=states")
+        self.ok("apply -auto-approve")
+        self.assertIn("[backend-arguments-unused]", self.call("init -backend-config=bucket=states", 0).stderr)
+
+    def test_an_empty_name_selects_no_state(self):
+        self.ok("apply -auto-approve")
+        for arguments in (["destroy", "-auto-approve", "-state="], ["destroy", "-auto-approve", "-state", ""],
+                          ["apply", "-auto-approve", "-state-out="]):
+            self.assertIn("requires a file", self.project.run(*arguments, code=1).stderr)
 
     def test_saved_plan_of_another_local_file(self):
         self.backend("local", {})

@@ -310,9 +310,10 @@ bool Run::open_state() {
     if (writes_state() && !has_state_of_its_own(*place_, workspace_, diags)) return false;
     if (const auto access = access_of_run(*place_, workspace_, c, writes_state(), settings_.lock, diags))
       backend = driver::open_state(*place_, workspace_, settings_, *access, diags);
-    // The lock would create a local workspace. Remote ones are listed only if the read finds no state.
-    if (backend && !place_->remote && workspace_tag_.empty() && settings_.state_path.empty())
-      check_workspace_exists(*place_, workspace_, diags);
+    // Other backends are listed only if the read finds no state.
+    if (backend && lock_creates_workspace(*place_) && workspace_tag_.empty() && settings_.state_path.empty() &&
+        !accepts_workspace(*place_, workspace_, diags))
+      return false;
   }
   if (!backend) return false;
   state_.emplace(std::move(*backend));
@@ -471,8 +472,9 @@ std::optional<runtime::State> Run::read_state(std::optional<runtime::Recovery> r
   recovery_ = recovery.value_or(writes_state() ? runtime::Recovery::Written : runtime::Recovery::InMemory);
   std::optional<runtime::State> state = state_->read(diags, recovery_, &unconfirmed_);
   for (const Diagnostic& one : diags.all()) is_recovered_ |= one.kind == diag::StateRecovered.kind;
-  if (state && !state_->found() && place_ && place_->remote && workspace_tag_.empty())
-    check_workspace_exists(*place_, workspace_, diags);
+  if (state && !state_->found() && place_ && !lock_creates_workspace(*place_) && workspace_tag_.empty() &&
+      !accepts_workspace(*place_, workspace_, diags))
+    return std::nullopt;
   if (state && !state_->found() && place_ && settings_.state_path.empty() &&
       !accepts_missing_state(*compilation_, *place_, workspace_, diags))
     return std::nullopt;

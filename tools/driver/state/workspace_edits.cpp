@@ -161,13 +161,15 @@ std::optional<WorkspaceSwitch> switch_workspace(const StateHost& host, const Wor
   Diagnostics diags;
   const std::vector<std::string>& names = found->names;
   bool created = false;
-  if (workspace_is_overridden(host.environment)) {
+  // With `-or-create`, a pipeline that sets TF_WORKSPACE can start that workspace, and repeat the step.
+  if (workspace_is_overridden(host.environment) &&
+      !(options.create && options.name == current_workspace(host.environment))) {
     diags.emit({}, diag::WorkspaceOverridden, printable(current_workspace(host.environment)));
   } else if (!is_workspace_name(options.name)) {
     diags.emit({}, diag::InvalidWorkspaceName, printable(options.name))
         .help("a name may contain letters, digits and `-_.~$&+=:@`");
   } else if (options.name == current_workspace(host.environment) &&
-             (!options.create || !found->place.remote || llvm::is_contained(names, options.name))) {
+             (!options.create || llvm::is_contained(names, options.name))) {
     // The workspace may be current only through `-environment`, or without selecting its environment yet.
     if (!has_environments(host)) return WorkspaceSwitch::Unchanged;
   } else if (!llvm::is_contained(names, options.name)) {
