@@ -24,6 +24,7 @@ DIFFERENT = {
     "providers": {"tests/t04.tftest.hcl": "error: absent=error next=skip",
                   "tests/t06.tftest.hcl": "error: unused=skip",
                   "summary": None},
+    "options": {"tests/t03.tftest.hcl": "error: absent=error next=skip", "summary": None},
     "filter": {"exit": 1, "summary": None, "tests/t01.tftest.hcl": None},
     "filter_dot": {"tests/t00.tftest.hcl": "pass: a=pass ~a", "summary": None},
 }
