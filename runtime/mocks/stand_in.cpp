@@ -71,8 +71,8 @@ class Simulator : public provider::Provider {
     const SchemaBlock& block = resource(request.type).block;
     provider::PlanResponse response;
     response.planned = without_write_only(block, request.proposed);
+    response.planned_private = request.prior.is_null() ? mocked_private_data() : request.prior_private;
     if (!request.prior.is_null()) {
-      response.planned_private = request.prior_private;
       response.planned_identity = request.prior_identity;
     } else if (values().during_plan) {
       response.planned = fill(block, response.planned, Vacant::Null, response.messages);

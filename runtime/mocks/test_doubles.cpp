@@ -90,7 +90,10 @@ const MockValues* TestDoubles::find_override(const TestedObject& object) const {
       override_targets(*resource.module, resource.local_text(), object.address.key, is_used);
   if (declared_.covers_module_instances) targets.push_back(resource.static_text());
   for (const std::string& address : targets) {
-    if (const auto found = declared_.overrides.find(address); found != declared_.overrides.end()) return &found->second;
+    if (const auto found = declared_.overrides.find(address); found != declared_.overrides.end()) {
+      used_.insert(address);
+      return &found->second;
+    }
     if (provider == nullptr) continue;
     if (const auto found = provider->overrides.find(address); found != provider->overrides.end()) return &found->second;
   }
@@ -142,8 +145,22 @@ const Value* TestDoubles::module_outputs(const ModulePath& module) const {
   std::vector<std::string> targets = override_targets(module.parent(), "module." + call.name, call.key, is_used);
   if (declared_.covers_module_instances) targets.push_back(module.static_text());
   for (const std::string& address : targets)
-    if (const auto found = declared_.modules.find(address); found != declared_.modules.end()) return &found->second;
+    if (const auto found = declared_.modules.find(address); found != declared_.modules.end()) {
+      used_.insert(address);
+      return &found->second;
+    }
   return nullptr;
+}
+
+std::vector<std::string> TestDoubles::unused_overrides() const {
+  std::vector<std::string> out;
+  const auto add = [&](const auto& overrides) {
+    for (const auto& entry : overrides)
+      if (!used_.contains(entry.first)) out.push_back(entry.first);
+  };
+  add(declared_.overrides);
+  add(declared_.modules);
+  return out;
 }
 
 }  // namespace pravo::runtime

@@ -68,6 +68,9 @@ class TestDoubles {
   // The object that replaces the outputs of a module instance, or null.
   const Value* module_outputs(const ModulePath& module) const;
 
+  // The targets of the file's and the run's overrides that have not stood in for anything so far.
+  std::vector<std::string> unused_overrides() const;
+
  private:
   const MockedProvider* mocked(const passes::ProviderConfig& config) const;
   const MockValues* find_override(const TestedObject& object) const;
@@ -77,6 +80,7 @@ class TestDoubles {
 
   const DoubleDeclarations declared_;
   ConfigValidator& validator_;
+  mutable std::set<std::string, std::less<>> used_;                // targets of overrides
   std::map<std::string, provider::Provider*, std::less<>> mocks_;  // by provider address
   std::vector<std::unique_ptr<provider::Provider>> stand_ins_;
 };

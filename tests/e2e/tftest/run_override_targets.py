@@ -59,6 +59,21 @@ class Overrides(ProjectCase):
         self.write("a.tftest.hcl", pet("[var.key]", "[*]", "x"))
         self.refused("invalid-reference", "test")
 
+    def test_a_key_that_no_instance_has(self):
+        self.write({
+            "main.tf": 'resource "random_pet" "p" { count = 2 }\noutput "o" { value = "x" }\n' +
+            block('module "m"', 'source = "./m"', "count = 1") + 'resource "random_pet" "none" { count = 0 }\n',
+            "m/main.tf": 'resource "random_pet" "p" {}\n'})
+        for kind, target in (("resource", "random_pet.p[2]"), ("resource", "module.m[1].random_pet.p"),
+                             ("module", "module.m[1]")):
+            with self.subTest(target):
+                self.write("a.tftest.hcl", override(kind, target, "") + run("x"))
+                self.says("test", "[override-target-missing]", "would create a real object", code=1)
+                self.passes(override(kind, target, "") + run("x", "command = plan"))
+                self.passes('mock_provider "random" {}\n' + override(kind, target, "") + run("x"))
+        self.passes(override("resource", "random_pet.p[1]", "") + override("resource", "random_pet.none[0]", "") +
+                    override("module", "module.m[0]", "") + run("x"))
+
     def test_a_deprecated_output(self):
         self.write(block('output "o"', 'value = "a"', 'deprecated = "Use another."'))
         self.passes(run("a"))

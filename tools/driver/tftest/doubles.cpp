@@ -155,6 +155,27 @@ bool check_mock_defaults(const Compilation& compilation, const load::TestFile& f
   return !reader.failed();
 }
 
+bool check_override_keys(const runtime::TestDoubles& doubles, const runtime::Plan& plan, Diagnostics& diags) {
+  if (plan.partial()) return true;
+  const size_t errors = diags.error_count();
+  for (const std::string& text : doubles.unused_overrides()) {
+    const std::optional<TargetAddress> target = TargetAddress::parse(text);
+    if (!target || !target->has_keys()) continue;
+    const auto real = std::ranges::find_if(plan.changes, [&](const runtime::InstanceChange& change) {
+      return change.action == runtime::Action::Create && target->touches(change.address.resource.static_text()) &&
+             runtime::object_origin(change.planned_private) != runtime::ObjectOrigin::Mocked;
+    });
+    if (real == plan.changes.end()) continue;
+    Diagnostics found;
+    found.emit({}, diag::OverrideTargetMissing, text)
+        .note({}, fmt::format("this run would create a real object as `{}`", real->address.to_string()))
+        .help("correct the key, or move the override into the runs that have this instance");
+    found.set_severity(Severity::Error);
+    diags.append(std::move(found));
+  }
+  return diags.error_count() == errors;
+}
+
 bool is_double(const runtime::InstanceObject& object) {
   return runtime::object_origin(object.private_data) == runtime::ObjectOrigin::Mocked;
 }

@@ -10,6 +10,7 @@
 
 #include "runtime/exec/core/run_context.h"
 #include "runtime/mocks/config_validator.h"
+#include "runtime/plan/plan.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -45,6 +46,10 @@ std::shared_ptr<runtime::TestDoubles> make_doubles(const DoublesRequest& request
 bool check_mock_defaults(const Compilation& compilation, const load::TestFile& file,
                          const std::function<std::optional<Value>(load::Expr, Diagnostics&)>& evaluate,
                          Diagnostics& diags);
+
+// False, after an error, if the key of an override has matched no instance, and the plan creates a real one of that
+// block. With no real instance nothing is at stake, and other runs of the file may have the key.
+bool check_override_keys(const runtime::TestDoubles& doubles, const runtime::Plan& plan, Diagnostics& diags);
 
 // Whether an object does not exist. Such an object is never written to a file, since its id may be that of something
 // real.

@@ -6,6 +6,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/testing.h"
+#include "tools/driver/tftest/doubles.h"
 
 namespace pravo::driver {
 
@@ -92,7 +93,8 @@ void TestState::carry_out(const runtime::RunContext& context, provider::Registry
 
 void TestState::apply(std::shared_ptr<const PreparedRun> run, StateOrigin origin, const runtime::RunContext& context,
                       provider::Registry& providers, const runtime::Plan& plan, Diagnostics& diags) {
-  if (!suite_.created.allows_imports(plan, providers, diags)) return;
+  if (!suite_.created.allows_imports(plan, providers, diags) || !check_override_keys(*run->doubles, plan, diags))
+    return;
   origin.runs.insert(origin.runs.begin(), origin_.runs.begin(), origin_.runs.end());
   origin.outputs.insert(origin_.outputs.begin(), origin_.outputs.end());
   std::swap(origin_, origin);
