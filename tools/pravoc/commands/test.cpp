@@ -43,6 +43,16 @@ struct TestTotals {
   size_t files = 0;
 };
 
+// Otherwise the tests that were meant would not run, and the command would pass.
+bool finds_test_directory(const TestOptions& options, const std::vector<std::string>& modules) {
+  return options.test_directory == driver::TestSettings().test_directory ||
+         std::ranges::any_of(modules, [&](const std::string& module) {
+           return load::file_kind(load::join_path(module, options.test_directory)) == load::FileKind::Directory;
+         });
+}
+
+constexpr std::string_view kNoTestDirectory = "`-test-directory` names no directory; its path starts in the module";
+
 // Empty if the options can be used.
 std::string fault_of_test_options(const TestOptions& options) {
   if (!options.cloud_run.empty())
@@ -53,6 +63,7 @@ std::string fault_of_test_options(const TestOptions& options) {
   const std::string directory = load::join_path(".", options.test_directory);
   if (directory.starts_with('/') || directory == ".." || directory.starts_with("../"))
     return "`-test-directory` must be a relative path inside the configuration directory";
+  if (options.directories.empty() && !finds_test_directory(options, {"."})) return std::string(kNoTestDirectory);
   return options.cleanup && !options.junit.empty() ? "`-cleanup` runs no tests, so it writes no `-junit-xml` report"
                                                    : "";
 }
@@ -124,6 +135,8 @@ void test_modules(const TestOptions& options, Session& session) {
         "warning: skipped the test files in `{}`; name their module, and their directory with -test-directory\n",
         printable(stray)));
   if (!found.error.empty()) return report_error(session, diag::NothingToRun.kind, found.error);
+  if (!found.directories.empty() && !finds_test_directory(options, found.directories))
+    return report_error(session, diag::InvalidTestOption.kind, std::string(kNoTestDirectory));
   const auto has_file = [](const std::string& directory, const std::string& filter) {
     return load::file_kind(load::join_path(directory, filter)) == load::FileKind::Regular;
   };
