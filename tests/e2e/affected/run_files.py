@@ -184,10 +184,11 @@ class Specifications(EstateCase):
             "lib/outer/o.cue": 'package outer\nimport "example.test/estate/lib/inner"\nn: inner.n\n',
             "lib/inner/i.cue": "package inner\nn: 1\n", "lib/unused/u.cue": "package unused\n",
             "lib/rules/r.cue": "package rules\n#R: _\n", "tf/main.tf": EMPTY,
-            "tf/policy/p.cue": '@pravo(policy)\nimport "example.test/estate/lib/rules"\nrules.#R\n'})
+            "tf/policy/p.cue": '@pravo(policy)\nimport "example.test/estate/lib/rules"\nrules.#R\n',
+            "live/policy/p.cue": "@pravo(policy)\nerrored: false\n"})
         self.check_reach({"lib/inner/i.cue": "live/a", "lib/inner/new.cue": "live/a", "lib/unused/u.cue": "",
                           "lib/inner/README.md": "", "cue.mod/pkg/other.test/v/v.cue": "live/b",
-                          "lib/rules/r.cue": "tf",
+                          "lib/rules/r.cue": "tf", "live/policy/p.cue": "live/a live/b",
                           "live/shared.cue": "live/a live/b", "cue.mod/module.cue": "live/a live/b tf"})
 
     def test_arguments(self):

@@ -159,7 +159,7 @@ class Directories(ProjectCase):
             self.assertEqual(self.says(command.format("net")), self.says(command.format(""), cwd="net"), command)
         self.says("destroy -auto-approve ./...", "works on one root", code=1)
         self.says("destroy -auto-approve net app", "unexpected argument", code=1)
-        self.says("destroy net -auto-approve -target terraform_data.absent", "0 destroyed")
+        self.says("destroy net -auto-approve -target terraform_data.absent", "[target-unmatched]", code=1)
         self.write("copy", self.out("state", "pull", "net"))
         self.says("state rm net terraform_data.a")
         self.says("state push -force net copy")
@@ -217,12 +217,29 @@ class Directories(ProjectCase):
         self.says("test -filter=net/a.tftest.hcl ./...", "starts in the module", code=1)
         self.says("test -filter=a.tftest.hcl -filter=b.tftest.hcl ./...", "`b.tftest.hcl`", code=1)
         self.says("test -filter=a.tftest.hcl ./...", "1 passed")
+        for arguments in ("-chdir=net", "net", "./..."):
+            self.says(f"test -test-directory=slow {arguments}", "[invalid-test-option]", code=1)
+        self.write("app/slow/a.tftest.hcl", named("app"))
+        self.says("test -test-directory=slow ./...", "1 passed")
 
-    def test_policies_of_the_starting_directory_are_not_skipped_silently(self):
-        self.write("policy/p.cue", "@pravo(policy)\nerrored: true\n")
-        self.says("plan ./...", "[policy-skipped]", "-policy=policy")
-        for roots in ("app", "./..."):
-            self.assertNotIn("policy-skipped", self.says(f"plan -policy=policy {roots}", "[policy-refused]", code=1))
+    def test_policies_above_a_root_apply_wherever_the_command_starts(self):
+        self.write({"policy/p.cue": "@pravo(policy)\nerrored: true\n", "policy/other_tool.cue": "a: 1\n",
+                    "spec/a.cue": 'package e\nimport "pravo.dev/pravo"\no: pravo.#Output & {value: 1}\n'})
+        cached = "unit/.terragrunt-cache/clone"
+        self.write({f"{cached}/.git/HEAD": "", f"{cached}/main.tf": ROOT})
+        for command in ("plan app", "plan ./...", "-chdir=app plan", "apply -auto-approve app", "plan spec",
+                        f"-chdir={cached} plan"):
+            self.says(command, "[policy-refused]", code=1)
+        self.write("policy/p.cue", "@pravo(policy)\nerrored: false\n")
+        for command in ("plan app", "plan spec", "plan -policy=policy/p.cue app"):
+            self.assertEqual(self.says(command).count("is satisfied"), 1)
+
+    def test_policies_of_another_root_or_work_tree_do_not_apply(self):
+        refusing = "@pravo(policy)\nerrored: true\n"
+        self.write({"app/policy/p.cue": refusing, "app/inner/main.tf": ROOT, "outer/policy/p.cue": refusing,
+                    "outer/clone/.git/HEAD": "", "outer/clone/main.tf": ROOT})
+        self.says("plan app/inner")
+        self.says("plan outer/clone")
 
     def test_a_change_set_does_not_ignore_the_encryption_of_plans(self):
         settings = (block('key_provider "pbkdf2" "k"', 'passphrase = "sixteen characters"') +

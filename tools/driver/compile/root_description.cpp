@@ -37,6 +37,17 @@ bool is_shared_directory(const std::string& directory) {
          !is_work_tree_top(directory);
 }
 
+// Those whose settings reach a root: its own directory, and then the ones above it within its work tree.
+std::vector<std::string> enclosing_directories(const std::string& directory) {
+  std::vector<std::string> out;
+  for (std::filesystem::path top = directory; top.has_relative_path() && !is_shared_directory(top);
+       top = top.parent_path()) {
+    out.push_back(top);
+    if (is_work_tree_top(top)) break;
+  }
+  return out;
+}
+
 FileId add_source_once(SourceManager& sources, std::string_view name, std::string_view text) {
   for (uint32_t i = 0; i < sources.size(); ++i)
     if (sources.name(FileId(i)) == name && sources.text(FileId(i)) == text) return FileId(i);
@@ -63,11 +74,7 @@ std::optional<RootEnvironment> find_common_backend(const RootDescription& root) 
 
 struct RootDescriber {
   void read_files() {
-    for (std::filesystem::path top = directory; top.has_relative_path() && !is_shared_directory(top);
-         top = top.parent_path()) {
-      read_file_in(top);
-      if (is_work_tree_top(top)) break;
-    }
+    for (const std::string& top : enclosing_directories(directory)) read_file_in(top);
   }
 
   void read_file_in(const std::string& top) {
@@ -239,6 +246,17 @@ bool is_named_in_settings(const std::string& directory) {
   RootDescriber describer{directory, sources, names, /*evaluates=*/false};
   describer.read_files();
   return describer.is_named;
+}
+
+std::vector<std::string> inherited_policy_directories(const std::string& directory) {
+  // Terragrunt copies a unit, with its own policies, into a cache that may be a clone.
+  const std::string root = directory.substr(0, directory.find("/.terragrunt-cache/"));
+  std::vector<std::string> out;
+  for (const std::string& top : enclosing_directories(root))
+    if (std::string path = load::join_path(top, "policy");
+        top != root && load::file_kind(path) != load::FileKind::Missing && !has_sources(top))
+      out.push_back(std::move(path));
+  return out;
 }
 
 const DescribedRoot& described_root(Compilation& compilation, const std::string& directory) {

@@ -10,12 +10,14 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "frontend/cue/policy/marker.h"
+#include "frontend/files/file_system.h"
 #include "frontend/files/files.h"
+#include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/plan/staging/endangered_objects.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/compile/language.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/run/plan_document.h"
 
 namespace pravo::driver {
@@ -61,22 +63,22 @@ std::vector<std::string> cue_files_in(const std::string& directory, Compilation&
   return files;
 }
 
-// Beside a Terraform configuration the directory may belong to another tool, so each policy has to say that it is
-// one. Beside a specification every file is one, unless the specification imports it.
-bool is_implied_policy(const std::string& path, Compilation& c) {
-  if (c.is_specification() &&
+// Beside a specification every file is one, unless the specification imports it. Elsewhere the directory may belong to
+// another tool, so each policy has to say that it is one.
+bool is_implied_policy(const std::string& path, bool needs_marker, Compilation& c) {
+  if (!needs_marker &&
       std::ranges::none_of(c.configuration->files(), [&](FileId id) { return c.sources.name(id) == path; }))
     return true;
   const load::FileText file = load::read_file(c.environment.resolve(path));
   const cue::PolicyMarker marker = cue::find_policy_marker(file.text);
   if (!file.error.empty())
     c.diags.emit({}, diag::PolicyUnreadable, printable(path), file.error);
-  else if (!c.is_specification() && llvm::StringRef(file.text).trim().empty())
+  else if (needs_marker && llvm::StringRef(file.text).trim().empty())
     c.diags.emit({}, diag::PolicyUnreadable, printable(path), "it is empty").help("restore or remove the file");
   else if (marker == cue::PolicyMarker::Misspelt)
     c.diags.emit({}, diag::PolicyUnreadable, printable(path), "its attribute is misspelt")
         .help("write it exactly as `@pravo(policy)`");
-  else if (marker == cue::PolicyMarker::Forgotten && !c.is_specification())
+  else if (marker == cue::PolicyMarker::Forgotten && needs_marker)
     c.diags.emit({}, diag::PolicySkipped, printable(path), "it lacks the attribute `@pravo(policy)`")
         .help("add the attribute, or move a file of another tool out of `policy`");
   return marker == cue::PolicyMarker::Present;
@@ -110,23 +112,15 @@ void warn_of_nested_policies(const std::string& directory, Compilation& c) {
   }
 }
 
-// `plan DIR/...` may be started in a directory with policies, which the root does not inherit.
-void warn_of_policies_at_start(Compilation& c) {
-  const std::string start = Environment().absolute_directory();
-  if (start == c.environment.absolute_directory()) return;
-  const std::string directory = load::join_path(start, kPolicyDirectory);
-  std::error_code ignored;
-  const auto is_policy = [&](const std::string& path) {
-    return path.ends_with(".cue") && marker_of_file(path, c) == cue::PolicyMarker::Present;
-  };
-  if (std::ranges::any_of(entries_in(directory, c.environment, ignored), is_policy) && !has_sources(start) &&
-      !std::filesystem::equivalent(directory, c.environment.resolve(kPolicyDirectory), ignored))
-    c.diags.emit({}, diag::PolicySkipped, "./policy", "it is not in the root's directory")
-        .help("pass `-policy=policy`");
+// The root's own, and then those above it.
+std::vector<std::string> policy_directories(const Compilation& c) {
+  const std::string root = load::real_path(c.environment.resolve(".")).value_or("");
+  std::vector<std::string> out{std::string(kPolicyDirectory)};
+  for (const std::string& directory : inherited_policy_directories(root)) out.push_back(relative_path(root, directory));
+  return out;
 }
 
-std::vector<std::string> files_of_policy_directory(Compilation& c) {
-  const std::string directory(kPolicyDirectory);
+std::vector<std::string> files_of_policy_directory(const std::string& directory, Compilation& c) {
   std::error_code error;
   std::vector<std::string> files = cue_files_in(directory, c, error);
   const bool dangling = error == std::errc::no_such_file_or_directory &&
@@ -162,21 +156,23 @@ std::vector<const ProviderSchema*> schemas_in_use(const Compilation& c) {
 }  // namespace
 
 void Policies::load(const std::vector<std::string>& named, Compilation& compilation) {
-  const auto normal = [](const std::string& path) { return std::filesystem::path(path).lexically_normal(); };
+  const auto normal = [&](const std::string& path) {
+    return load::real_path(compilation.environment.resolve(path)).value_or(path);
+  };
   std::vector<std::string> required;
   for (const std::string& path : named)
     std::ranges::move(named_policies(path, compilation), std::back_inserter(required));
-  if (named.empty()) {
-    warn_of_misnamed_directories(compilation);
-    warn_of_policies_at_start(compilation);
-    warn_of_nested_policies(std::string(kPolicyDirectory), compilation);
+  if (named.empty()) warn_of_misnamed_directories(compilation);
+  std::vector<std::string> paths;
+  for (const std::string& directory : policy_directories(compilation)) {
+    if (named.empty()) warn_of_nested_policies(directory, compilation);
+    const bool needs_marker = !compilation.is_specification() || directory != kPolicyDirectory;
+    for (std::string& path : files_of_policy_directory(directory, compilation))
+      if (std::ranges::count(required, normal(path), normal) > 0 || is_implied_policy(path, needs_marker, compilation))
+        paths.push_back(std::move(path));
   }
-  std::vector<std::string> paths = files_of_policy_directory(compilation);
-  std::erase_if(paths, [&](const std::string& path) {
-    return std::ranges::count(required, normal(path), normal) == 0 && !is_implied_policy(path, compilation);
-  });
   paths.insert(paths.end(), required.begin(), required.end());
-  std::set<std::filesystem::path> seen;
+  std::set<std::string> seen;
   std::vector<cue::Policy> loaded;
   for (const std::string& path : paths)
     if (seen.insert(normal(path)).second)

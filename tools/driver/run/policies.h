@@ -13,8 +13,8 @@ namespace pravo::driver {
 
 class Policies {
  public:
-  // Reads those in `policy` of the working directory, and the files and directories of -policy. The files become
-  // sources of the compilation, which gets the errors.
+  // Reads those in `policy` of the working directory and above it, and the files and directories of -policy. The files
+  // become sources of the compilation, which gets the errors.
   void load(const std::vector<std::string>& named, Compilation& compilation);
 
   // False, after errors, if any policy refuses the plan.
