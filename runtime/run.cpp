@@ -20,11 +20,11 @@
 #include "runtime/exec/apply/built_files.h"
 #include "runtime/exec/apply/contents_check.h"
 #include "runtime/exec/apply/name_handovers.h"
-#include "runtime/exec/guards/data_objects.h"
 #include "runtime/exec/guards/guards.h"
+#include "runtime/exec/guards/preflight_hazards.h"
 #include "runtime/exec/guards/protection.h"
 #include "runtime/exec/guards/renames.h"
-#include "runtime/exec/guards/strict_preflight.h"
+#include "runtime/exec/guards/side_effects.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/exec/plan/staging/pending_replacements.h"
@@ -184,7 +184,9 @@ Plan empty_plan(const RunContext& context, const provider::Registry& providers, 
                 const ProviderAddresses& needed) {
   Plan plan;
   plan.mode = mode_of(options.kind);
-  plan.review.is_strict = options.is_strict;
+  plan.policy = options.policy;
+  plan.policy.stops_losses &= context.test == nullptr;
+  plan.review.is_strict = options.policy.is_strict;
   plan.reading = options.reading;
   plan.targets = options.targets;
   plan.excludes = options.excludes;
@@ -250,6 +252,27 @@ bool walk_in_stages(const RunContext& context, provider::Registry& providers, co
   }
 }
 
+// A plan that has failed still names its losses and renames.
+void run_safeguards(const RunContext& context, provider::Registry& providers, const PlanOptions& options, Plan& plan,
+                    Diagnostics& found) {
+  const std::vector<Rename> renames = find_renames({plan, context, options, providers, {}, found});
+  record_renames(renames, plan.review);
+  plan.review.hazards = find_hazards({plan, context, options, providers, {}, found, renames});
+  if (found.has_errors()) return;
+  for (const InstanceChange& change : plan.changes)
+    if (is_destroy(change.action) && plan.policy.confirms(change.address))
+      plan.review.allowed_destroys.insert(change.address.to_string());
+  const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
+  report_late_handovers(plan, context, handovers, found);
+  const FinishedPlan finished{plan, context, options, providers, handovers, found, renames};
+  Diagnostics others = run_guards(finished);
+  found.append(judge_hazards(plan.review.hazards, plan.policy));
+  found.append(std::move(others));
+  judge_preflight_warnings(handovers, plan, found);
+  plan.review.defaulted = variables_to_record(finished);
+  plan.outdated_protections = count_outdated_protections(plan, context.order->graph);
+}
+
 }  // namespace
 
 PlanResult make_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options, State prior,
@@ -269,18 +292,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   Plan& plan = *result.plan;
   Diagnostics found;
   result.interrupted = !walk_in_stages(context, providers, options, needed, std::move(prior), plan, found);
-  record_destroys(plan, options);
-  const std::vector<Rename> renames = find_renames({plan, context, options, providers, {}, found});
-  record_renames(renames, plan.review);
-  if (!result.interrupted && !found.has_errors()) {
-    const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
-    report_late_handovers(plan, context, handovers, found);
-    found.append(run_guards({plan, context, options, providers, handovers, found, renames}));
-    if (options.is_strict) fail_preflight_warnings(options, plan, found);
-    for (const Diagnostic& d : found.all())
-      if (d.kind == diag::ProtectedDestroy.kind) plan.review.protected_destroys.push_back(d.address);
-    plan.outdated_protections = count_outdated_protections(plan, context.order->graph);
-  }
+  if (!result.interrupted) run_safeguards(context, providers, options, plan, found);
   builtin::withhold_credentials(plan);
   if (options.is<ImportPlan>()) {
     // Nothing else is told, and nothing else changes.
@@ -307,6 +319,7 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
   result.state = plan.prior.clone();
   result.state.tags = context.tags;
   result.state.applies = context.applies;
+  result.state.applies.defaulted = plan.review.defaulted.value_or(plan.prior.applies.defaulted);
   if (context.applies.deployment != plan.prior.applies.deployment) result.state.clear_deployment_marks();
   Diagnostics found;
   if (plan.is_limited() && !plan.is_invoke()) found.emit({}, diag::PartialApply);

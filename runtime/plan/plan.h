@@ -60,6 +60,13 @@ struct Explanation {
   std::vector<std::vector<TraceStep>> traces{};  // one for each attribute that matters
 };
 
+// What the causes of a destroy show.
+struct DestroyOrigin {
+  std::set<std::string> unset;      // the variables among its sources that have their defaults, as "`var.x`"
+  bool comes_from_outside = false;  // a file or a data source is among them
+  std::string deferred_read;        // the data source whose deferral alone forces the replacement
+};
+
 // Which objects a plan reads: all, those whose record shows a change, or those that differ from an earlier no-op.
 enum class ReadScope : uint8_t { All, Minimal, Incremental };
 
@@ -105,8 +112,10 @@ struct Plan {
   std::map<std::pair<std::string, InstId>, Value> promised_outputs;
   std::vector<PlannedFile> files;
   ReviewRecord review;
-  std::shared_ptr<SecretFlow> secret_flow;    // where PlanOptions ask for it; not saved
-  std::shared_ptr<SecretFlow> declared_flow;  // of declared sources alone, if one has lost its mark; not saved
+  DestroyPolicy policy;                              // not saved
+  std::map<InstanceAddress, DestroyOrigin> origins;  // not saved
+  std::shared_ptr<SecretFlow> secret_flow;           // where PlanOptions ask for it; not saved
+  std::shared_ptr<SecretFlow> declared_flow;         // of declared sources alone, if one has lost its mark; not saved
   // The attributes that the changes refer to, for drift_to_tell(). If this is unset, any attribute may be one.
   std::optional<std::vector<RelevantAttribute>> relevant;
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it

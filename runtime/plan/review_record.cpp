@@ -1,8 +1,11 @@
 #include "runtime/plan/review_record.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "ir/value/json_codec.h"
+#include "runtime/plan/stored_hazards.h"
 #include "runtime/support/json_fields.h"
 
 namespace pravo::runtime {
@@ -62,6 +65,17 @@ std::string PlanFinding::text() const {
   return fmt::format("{}{}{} [{}]", place, place.empty() ? "" : ": ", message, id);
 }
 
+bool ReviewRecord::is_refused() const {
+  return std::ranges::count(hazards, Hazard::Decision::Refuse, &Hazard::decision) > 0;
+}
+
+std::set<std::string_view> ReviewRecord::lost_objects() const {
+  std::set<std::string_view> out;
+  for (const Hazard& hazard : hazards)
+    if (hazard.is_loss()) out.insert(hazard.address);
+  return out;
+}
+
 std::string ReviewRecord::hidden_of_object(const std::string& address) const {
   if (!hidden) return {};
   const auto found = hidden->find(address);
@@ -104,13 +118,11 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
                                  {"to", entry.second},
                                  {"evidence", record.proved_renames.contains(entry.first) ? "proof" : "resemblance"}});
     });
-  if (!record.protected_destroys.empty())
-    append_review_list(out, "protected_destroys", record.protected_destroys,
-                       [&](const std::string& address) { append_json_string(out, address, false); });
-  if (!record.data_destroys.empty())
-    append_review_list(out, "data_destroys", record.data_destroys, [&](const auto& entry) {
-      out += format_text_fields({{"address", entry.first}, {"cause", entry.second}});
-    });
+  append_review_list(out, "hazards", record.hazards, [&](const Hazard& hazard) { out += format_hazard(hazard); });
+  append_texts_if_any(out, "guarded_creates", {record.guarded_creates.begin(), record.guarded_creates.end()});
+  if (record.defaulted)
+    append_review_list(out, "defaulted", *record.defaulted,
+                       [&](const std::string& name) { append_json_string(out, name, false); });
   if (!record.input_files.empty())
     append_review_list(out, "input_files", record.input_files, [&](const auto& entry) {
       out += format_text_fields({{"variable", entry.first}, {"file", entry.second}});
@@ -125,6 +137,7 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
   ReviewRecord record;
   Redactions& redactions = record.redactions;
   redactions.is_present = true;
+  bool has_hazards = false;
   read_members(reader, [&](std::string_view key) {
     Redactions& of_view = key.starts_with("declared_") ? record.in_text : redactions;
     if (key == "root") {
@@ -163,13 +176,14 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
         record.renames.emplace(one["from"], one["to"]);
         if (one["evidence"] == "proof") record.proved_renames.insert(one["from"]);
       });
-    } else if (key == "protected_destroys") {
-      read_elements(reader, [&] { record.protected_destroys.push_back(read_text(reader)); });
-    } else if (key == "data_destroys") {
-      read_elements(reader, [&] {
-        auto one = read_review_texts(reader);
-        record.data_destroys.emplace(one["address"], one["cause"]);
-      });
+    } else if (key == "hazards") {
+      has_hazards = true;
+      read_elements(reader, [&] { record.hazards.push_back(read_hazard(reader)); });
+    } else if (key == "guarded_creates") {
+      read_elements(reader, [&] { record.guarded_creates.insert(read_text(reader)); });
+    } else if (key == "defaulted") {
+      std::set<std::string>& names = record.defaulted.emplace();
+      read_elements(reader, [&] { names.insert(read_text(reader)); });
     } else if (key == "input_files") {
       read_elements(reader, [&] {
         auto one = read_review_texts(reader);
@@ -181,10 +195,11 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
       record.is_strict = read_flag(reader);
     } else if (key == "keys") {
       read_elements(reader, [&] { redactions.keys.push_back(read_text(reader)); });
-    } else {
+    } else if (!read_earlier_hazards(key, reader, record.hazards)) {
       reader.skip_value();
     }
   });
+  if (!has_hazards) add_hazards_of_findings(record);
   return record;
 }
 

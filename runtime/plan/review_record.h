@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "ir/diagnostics/diagnostics.h"
+#include "runtime/plan/hazard.h"
 #include "runtime/plan/value_text.h"
 
 namespace pravo::runtime {
@@ -54,12 +55,17 @@ struct ReviewRecord {
   // By variable, as in SecretSources, for an apply that records write-only arguments: a file's name can make a secret.
   std::map<std::string, std::string> input_files;
   bool is_strict = false;
-  std::vector<std::string> protected_destroys;       // addresses, which every view puts first
-  std::map<std::string, std::string> data_destroys;  // likewise, of the objects that hold data, with the cause
-  std::set<std::string> allowed_destroys;            // the addresses that `-allow-destroy` has confirmed
-  std::map<std::string, std::string> renames;        // from a destroy to the create of the same object
-  std::set<std::string> proved_renames;              // their destroys; the others are resemblances
+  std::vector<Hazard> hazards;
+  std::set<std::string> guarded_creates;  // the addresses whose creates fail if the apply finds an object there
+  // What the apply stores as ApplyRecords::defaulted; nothing: it keeps that record.
+  std::optional<std::set<std::string>> defaulted;
+  std::set<std::string> allowed_destroys;      // the addresses that `-allow-destroy` has confirmed
+  std::map<std::string, std::string> renames;  // from a destroy to the create of the same object
+  std::set<std::string> proved_renames;        // their destroys; the others are resemblances
 
+  bool is_refused() const;
+  // The addresses of the destroyed objects that have a stake.
+  std::set<std::string_view> lost_objects() const;
   std::string hidden_of_object(const std::string& address) const;
   std::string hidden_of_output(const std::string& name) const;
 };

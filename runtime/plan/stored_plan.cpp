@@ -39,7 +39,14 @@ std::optional<Plan> open_stored_plan(std::string stored, const std::string& path
   if (!text) return std::nullopt;
   std::optional<Plan> plan = parse_plan(*text, path, diags, kPlanVersion);
   if (!plan || !plan->errored) return plan;
-  diags.emit({}, diag::PlanIncomplete, path);
+  Diagnostics found;
+  found.emit({}, diag::PlanIncomplete, path);
+  Diagnostic d = found.all().front();
+  if (plan->review.is_refused()) {
+    d.message = fmt::format("the saved plan `{}` was refused when it was made", path);
+    d.help = "`pravoc show` tells why; correct that or pass `-allow-destroy` to `pravoc plan`, and save a new plan";
+  }
+  diags.add(std::move(d));
   return std::nullopt;
 }
 

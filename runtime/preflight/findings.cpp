@@ -133,6 +133,10 @@ std::string late_release_help(const InstanceAddress& taker) {
                      traits_of(taker.resource).words.move_advice);
 }
 
+std::string overwrite_note(const std::string& address) {
+  return fmt::format("if the create is meant to overwrite it, pass `-allow-destroy={}`", runtime::shell_word(address));
+}
+
 Diagnostic Finding::released_too_late(const std::string& holder) const {
   Diagnostic d = make_diagnostic(range, diag::AlreadyExists, named_object(*this));
   d.severity = Severity::Warning;

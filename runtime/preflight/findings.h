@@ -47,5 +47,7 @@ struct Finding {
 Diagnostic invalid_rule(const PreflightRule& rule, SourceRange range, std::string_view why);
 
 std::string late_release_help(const InstanceAddress& taker);
+// For a create that is refused because it would take over an object.
+std::string overwrite_note(const std::string& address);
 
 }  // namespace pravo::preflight

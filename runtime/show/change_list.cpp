@@ -180,11 +180,12 @@ std::vector<ListedChange> list_changes(const PublishedPlan& published, std::span
   std::vector<ListedChange> list;
   for (const InstanceChange& change : drift) list.push_back({drift_row(published, change), &change});
   const ChangeRemarks remarks(published);
+  const std::set<std::string_view> lost = plan.review.lost_objects();
   for (const InstanceChange& change : plan.changes) {
     if (!change.is_news()) continue;
     ChangeRow row = instance_row(published, change, detail);
     std::ranges::move(remarks.of(change), std::back_inserter(row.reasons));
-    row.holds_data = row.destroys() && plan.review.data_destroys.contains(change.address.to_string());
+    row.holds_data = row.destroys() && lost.contains(change.address.to_string());
     if (row.holds_data) row.reasons.insert(row.reasons.begin(), "it holds data or keys");
     list.push_back({std::move(row), &change});
   }

@@ -27,10 +27,7 @@ std::string change_diff(const PublishedPlan& plan, const InstanceChange& change,
                         const RenderOptions& options);
 std::string output_diff(const PublishedPlan& plan, const OutputChange& change, const RenderOptions& options);
 
-inline constexpr std::string_view kDestroysData = "This plan destroys objects that hold data or keys:";
-// Each address with its cause.
-std::vector<std::string> data_destroy_lines(const Plan& plan);
-// The first lines of a plan that destroys those, or protected objects; empty for another.
-std::string protection_banner(const Plan& plan, bool color);
+// The proposed moves, with a blank line after them; empty if there are none.
+std::string render_likely_moves(const Plan& plan);
 
 }  // namespace pravo::runtime

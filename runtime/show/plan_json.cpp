@@ -3,7 +3,6 @@
 
 #include <llvm/ADT/STLExtras.h>
 
-#include "ir/diagnostics/guards.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/json_parts.h"
 #include "runtime/show/show.h"
@@ -83,7 +82,7 @@ void write_change(JsonWriter& w, const InstanceChange& change, const std::vector
 
 void write_changes(JsonWriter& w, std::string_view name, const std::vector<InstanceChange>& changes,
                    const std::vector<GeneratedConfig>& generated, const std::vector<InstanceChange>& assumed = {},
-                   const std::map<std::string, std::string>& data_destroys = {}) {
+                   const std::set<std::string_view>& lost = {}) {
   if (changes.empty() && assumed.empty()) return;
   w.key(name);
   w.open('[');
@@ -106,7 +105,7 @@ void write_changes(JsonWriter& w, std::string_view name, const std::vector<Insta
     write_change(w, change, generated);
     if (change.reason != ActionReason::None) w.member("action_reason", action_reason_text(change.reason));
     if (!change.cause.empty()) w.member("cause", change.cause);
-    if (is_destroy(change.action) && data_destroys.contains(change.address.to_string())) {
+    if (is_destroy(change.action) && lost.contains(change.address.to_string())) {
       w.key("holds_data");
       w.flag(true);
     }
@@ -274,17 +273,20 @@ void write_variables(JsonWriter& w, const Plan& plan) {
 }
 
 void write_losses(JsonWriter& w, const Plan& plan) {
-  if (std::ranges::none_of(plan.review.findings, diag::reports_loss, &PlanFinding::id)) return;
+  if (std::ranges::none_of(plan.review.hazards, &Hazard::is_reported)) return;
   w.key("safeguards");
   w.open('[');
-  for (const PlanFinding& finding : plan.review.findings) {
-    if (!diag::reports_loss(finding.id)) continue;
+  for (const Hazard& hazard : plan.review.hazards) {
+    if (!hazard.is_reported()) continue;
+    const Diagnostic& finding = hazard.finding;
     w.open('{');
-    w.member("code", finding.id);
+    w.member("code", diagnostic_id(finding.kind));
     w.member("severity", finding.severity == Severity::Error ? "error" : "warning");
     w.member("address", finding.address);
     w.member("message", finding.message);
     w.member("help", finding.help);
+    w.key("allow_destroy");
+    w.raw(json_list(hazard.confirmations, json_text));
     w.close('}');
   }
   w.close(']');
@@ -303,7 +305,7 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
   w.key("planned_values");
   write_planned_values(w, plan, schemas);
   write_changes(w, "resource_drift", plan.drift, {});
-  write_changes(w, "resource_changes", plan.changes, plan.generated, assumed, plan.review.data_destroys);
+  write_changes(w, "resource_changes", plan.changes, plan.generated, assumed, plan.review.lost_objects());
   write_deferred_changes(w, plan);
   if (!plan.deferrals.replacements.empty()) {
     w.key("deferred_replacements");

@@ -13,6 +13,7 @@
 #include "runtime/show/drift.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/likely_moves.h"
+#include "runtime/show/losses.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 
@@ -281,17 +282,6 @@ std::string marked_body(const InstanceChange& change, const RenderOptions& optio
   }
 }
 
-std::string render_likely_moves(const Plan& plan) {
-  const auto [moves, left_out] = likely_moves(plan);
-  if (moves.empty()) return {};
-  std::string out = "Some objects that are destroyed look like ones that are created. If they are the same, add:\n\n";
-  for (const LikelyMove& move : moves) out += move_caveat(plan, move) + visible(move_text(plan, move)) + '\n';
-  if (moves.size() > 1) out += "\n`pravoc plan -generate-moves-out=FILE` writes these to a file.\n";
-  if (!left_out.empty()) out += "\nNothing identifies a new address for these, so they would still be destroyed:\n";
-  for (const std::string& address : left_out) out += "  " + visible_line(address) + '\n';
-  return out + '\n';
-}
-
 std::string render_deferrals(const Plan& plan) {
   if (plan.deferrals.empty()) return {};
   std::string out = "These are deferred to a later round, which may change or destroy their objects:\n\n";
@@ -337,27 +327,15 @@ std::string plan_summary(const Plan& plan) {
       plan.deferrals.changes.empty() ? "" : fmt::format(" Deferred: {}.", plan.deferrals.changes.size()));
 }
 
-std::string protection_banner(const Plan& plan, bool color) {
-  std::string out;
-  const auto add = [&](std::string_view title, const std::vector<std::string>& lines) {
-    if (lines.empty()) return;
-    out += color ? fmt::format("\033[1;31m{}\033[0m\n", title) : fmt::format("{}\n", title);
-    for (const std::string& line : lines) out += "  " + visible_line(line) + '\n';
-    out += '\n';
-  };
-  add("Warning: this plan destroys objects that had `prevent_destroy`:", plan.review.protected_destroys);
-  add(kDestroysData, data_destroy_lines(plan));
-  return out;
-}
-
-std::vector<std::string> data_destroy_lines(const Plan& plan) {
-  constexpr size_t kMostLines = 20;
-  std::vector<std::string> out;
-  for (const auto& [address, cause] : plan.review.data_destroys)
-    if (out.size() < kMostLines) out.push_back(cause.empty() ? address : fmt::format("{} ({})", address, cause));
-  if (const size_t all = plan.review.data_destroys.size(); all > kMostLines)
-    out.push_back(fmt::format("and {} more", all - kMostLines));
-  return out;
+std::string render_likely_moves(const Plan& plan) {
+  const auto [moves, left_out] = likely_moves(plan);
+  if (moves.empty()) return {};
+  std::string out = "Some objects that are destroyed look like ones that are created. If they are the same, add:\n\n";
+  for (const LikelyMove& move : moves) out += move_caveat(plan, move) + visible(move_text(plan, move)) + '\n';
+  if (moves.size() > 1) out += "\n`pravoc plan -generate-moves-out=FILE` writes these to a file.\n";
+  if (!left_out.empty()) out += "\nNothing identifies a new address for these, so they would still be destroyed:\n";
+  for (const std::string& address : left_out) out += "  " + visible_line(address) + '\n';
+  return out + '\n';
 }
 
 std::string moves_summary(const Plan& plan) {
@@ -368,7 +346,7 @@ std::string moves_summary(const Plan& plan) {
 
 void render_plan(const PublishedPlan& published, const RenderOptions& options, TextSink sink) {
   const Plan& plan = published.whole();
-  std::string out = protection_banner(plan, options.color);
+  std::string out = loss_banner(plan, options.color);
   auto bold = [&](std::string_view text) {
     return options.color ? fmt::format("\033[1m{}\033[0m", text) : std::string(text);
   };
@@ -376,8 +354,7 @@ void render_plan(const PublishedPlan& published, const RenderOptions& options, T
   const bool acts = !plan.invocations.empty() || !plan.deferrals.empty() ||
                     std::any_of(plan.changes.begin(), plan.changes.end(), [](const auto& c) { return c.is_news(); });
   if (plan.errored)
-    out += acts ? "Planning failed. These changes were planned before the errors occurred:\n\n"
-                : "Planning failed before any change to a resource was planned.\n";
+    out += acts ? failure_heading(plan) : "Planning failed before any change to a resource was planned.\n";
   const std::vector<InstanceChange> drift = drift_to_tell(plan);
   std::string moved;
   for (const InstanceChange& change : drift)

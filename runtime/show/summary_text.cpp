@@ -11,6 +11,7 @@
 #include "runtime/show/change_text.h"
 #include "runtime/show/drift.h"
 #include "runtime/show/likely_moves.h"
+#include "runtime/show/losses.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::runtime {
@@ -78,7 +79,7 @@ void render_summary(const PublishedPlan& published, const RenderOptions& options
   const std::vector<ListedChange> changes = list_changes(published, drift, ReasonDetail::Brief);
   // The full text then has no diff, and says why nothing changes.
   if (changes.empty()) return render_plan(published, options, sink);
-  std::string out = plan.errored ? "Planning failed. These changes were planned before the errors occurred:\n\n" : "";
+  std::string out = plan.errored ? failure_heading(plan) : "";
   auto next = changes.begin();
   for (const SummarySection& section : kSummarySections) {
     std::map<std::string_view, std::string> modules;
@@ -90,8 +91,7 @@ void render_summary(const PublishedPlan& published, const RenderOptions& options
     out += '\n';
   }
   const bool changes_objects = !plan.invocations.empty() || std::ranges::any_of(plan.changes, &InstanceChange::is_news);
-  sink(published.without_keys(protection_banner(plan, options.color) + out +
-                              summary_footer(plan, changes_objects, options)));
+  sink(published.without_keys(loss_banner(plan, options.color) + out + summary_footer(plan, changes_objects, options)));
 }
 
 }  // namespace pravo::runtime

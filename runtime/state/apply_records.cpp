@@ -29,6 +29,7 @@ std::string format_apply_records(const ApplyRecords& records) {
   out.flag("finished", records.deployment.is_finished);
   out.optional_text("key", records.deployment.key);
   if (!objects.empty()) out.raw("drift", objects.object());
+  if (!records.defaulted.empty()) out.raw("defaulted", json_list(records.defaulted, json_text));
   return out.empty() ? "" : out.object();
 }
 
@@ -42,6 +43,8 @@ ApplyRecords parse_apply_records(std::string_view text) {
       out.deployment.is_finished = read_flag(reader);
     else if (key == "key")
       out.deployment.key = read_text(reader);
+    else if (key == "defaulted")
+      read_elements(reader, [&] { out.defaulted.insert(read_text(reader)); });
     else if (key == "drift")
       read_members(reader,
                    [&](std::string_view address) { read_stored_drift(reader, out.drift[std::string(address)]); });

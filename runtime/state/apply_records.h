@@ -1,4 +1,4 @@
-// What a state records about applies that have not finished. Other programs drop these records when they write it.
+// What a state records about its last applies. Other programs drop these records when they write it.
 #pragma once
 
 #include <map>
@@ -30,6 +30,8 @@ using DriftRecord = std::map<std::string, StoredDrift>;  // by address
 struct ApplyRecords {
   DeploymentRecord deployment;
   DriftRecord drift;
+  // The variables that had their defaults, in a state with data or keys. Another one that is not set has fallen back.
+  std::set<std::string> defaulted{};
 };
 
 // JSON; empty if there is nothing to record.

@@ -51,7 +51,7 @@ jobs:
             fi
           done
           [ "$approved" = true ] ||
-            pravoc plan -strict -protect-data -lock=false -since=refs/tags/applied "${roots[@]/#/-only=}" -out="$file" -markdown ./... >> "$GITHUB_STEP_SUMMARY"
+            pravoc plan -lock=false -since=refs/tags/applied "${roots[@]/#/-only=}" -out="$file" -markdown ./... >> "$GITHUB_STEP_SUMMARY"
           pravoc show "$file"
           printf '%s\n' "approved=$approved" "digest=$(digest_of "$file")" >> "$GITHUB_OUTPUT"
           pravoc show -json "$file" | jq -r '

@@ -21,7 +21,7 @@ jobs:
         run: |
           status=0
           pravoc init -since="origin/$GITHUB_BASE_REF" ./... || status=1
-          pravoc plan -strict -protect-data -since="origin/$GITHUB_BASE_REF" -lock=false -markdown ./... > "$RUNNER_TEMP/comment.md"
+          pravoc plan -since="origin/$GITHUB_BASE_REF" -lock=false -markdown ./... > "$RUNNER_TEMP/comment.md"
           exit "$status"
       - if: ${{ !cancelled() }}
         env:

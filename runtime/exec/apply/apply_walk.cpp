@@ -59,7 +59,8 @@ void ApplyWalk::apply() {
   if (plan_.mode != PlanMode::Normal && graph_.orders_instances() && !accepts_inputs()) return;
   // What moved and what was imported is in the plan's prior state already.
   const bool is_ahead =
-      plan_.is_ahead || context_.tags_are_new || context_.applies.deployment != plan_.prior.applies.deployment;
+      plan_.is_ahead || context_.tags_are_new || context_.applies.deployment != plan_.prior.applies.deployment ||
+      (plan_.review.defaulted && !std::ranges::includes(*plan_.review.defaulted, plan_.prior.applies.defaulted));
   if (!state_.begin(!only_looks_ && changes_objects(plan_), is_ahead)) return;
   for (const InstanceChange& change : plan_.changes)
     if (change.is_import()) ++result_.imported;

@@ -3,10 +3,16 @@
 
 #include <string_view>
 
-#include "runtime/exec/core/run_context.h"
+#include "ir/schema/schema.h"
+#include "runtime/plan/hazard.h"
 
 namespace pravo::runtime {
 
-bool holds_data(std::string_view type, const PlanOptions& options);
+// `schema` may be null.
+Stake stake_of_type(std::string_view type, const SchemaBlock* schema, const DestroyPolicy& policy);
+// What a create loses if an object of its name exists.
+Stake stake_of_overwrite(std::string_view type, const DestroyPolicy& policy);
+// What `data_types` says; nothing if it does not name the type.
+std::optional<Stake> declared_stake(std::string_view type, const DestroyPolicy& policy);
 
 }  // namespace pravo::runtime

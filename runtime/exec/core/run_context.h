@@ -117,8 +117,7 @@ struct PlanOptions {
   bool follows_round = false;              // an earlier round of this command was applied
   std::vector<TargetAddress> targets;      // -target
   std::vector<TargetAddress> excludes;     // -exclude
-  std::vector<TargetAddress> allowed_destroys;  // -allow-destroy
-  bool generate_config = false;                 // of what is imported and not declared
+  bool generate_config = false;            // of what is imported and not declared
   // What interrupted runs may have created; null: nothing.
   const std::vector<ImportCandidate>* unconfirmed = nullptr;
   RecoverySurvey* survey = nullptr;  // takes what is found out about them; such a plan is not to be applied
@@ -126,10 +125,9 @@ struct PlanOptions {
   IncrementalRound* incremental = nullptr;  // null: there is no cache of no-ops
   std::optional<TargetAddress> explained;   // for Plan::explanations
   std::string explained_output;             // its address
-  bool is_strict = false;
-  bool protects_data = false;
-  std::vector<std::string> data_types;  // beside the built-in ones
-  std::string timestamp;                // for Plan::created; empty: now
+  DestroyPolicy policy;
+  std::string dropped_tag;  // of a specification: a tag that the last apply had, and this run has not
+  std::string timestamp;    // for Plan::created; empty: now
   // Whether the block had `prevent_destroy` in the revision that a change starts from; may be empty.
   std::function<bool(const ResourceAddress&)> is_protected_in_base;
   // Gives the result to use in place of what a data source has read; may be empty.
@@ -145,10 +143,6 @@ struct PlanOptions {
   std::vector<Value> foreign_secrets;
   std::map<std::string, std::set<std::string, std::less<>>> secret_inputs;
 
-  bool allows_destroy(InstanceAddress address) const {
-    if (const std::string path(superseded_path(address.resource.name)); !path.empty()) address.resource.name = path;
-    return std::ranges::any_of(allowed_destroys, [&](const TargetAddress& one) { return one.contains(address); });
-  }
   template <class Kind>
   bool is() const {
     return std::holds_alternative<Kind>(kind);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "runtime/exec/guards/stakes.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/state/object_id.h"
 
@@ -68,7 +69,9 @@ class ContentSearch {
       return;
     }
     const bool is_kept = block != kNoNode || (change != nullptr && is_forget(change->action));
-    if (is_inside && is_kept && with_.plan.mode == PlanMode::Normal) object(Objection::Kind::Content);
+    if (!is_inside || !is_kept || with_.plan.mode != PlanMode::Normal) return;
+    object(Objection::Kind::Content);
+    verdict.stake = std::max(verdict.stake, stakes_.of_type(outer.provider, where.resource.type));
   }
 
   // By its record, or through the block that takes the other's place.
@@ -88,6 +91,7 @@ class ContentSearch {
   }
 
   const FinishedPlan& with_;
+  Stakes stakes_{with_};
   std::multimap<std::string_view, Verdict*> containers_;  // by id
   std::map<InstanceAddress, const InstanceChange*> changes_;
 };

@@ -6,7 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "ir/diagnostics/guards.h"
-#include "runtime/exec/core/data_types.h"
+#include "runtime/exec/guards/side_effects.h"
 #include "runtime/show/change_text.h"
 #include "runtime/support/visible.h"
 
@@ -14,16 +14,24 @@ namespace pravo::runtime {
 
 namespace {
 
+// "metadata.name", without the keys of a map, which may be secret.
+std::string argument_names(const Path& path) {
+  std::string out;
+  for (const PathStep& step : path) {
+    if (step.kind == PathStep::Kind::Key) break;
+    if (step.kind == PathStep::Kind::Attribute) out += fmt::format("{}{}", out.empty() ? "" : ".", step.name.view());
+  }
+  return out;
+}
+
 // It holds no value.
 std::string cause_of_destroy(const InstanceChange& change) {
-  std::set<std::string_view> forcing;
+  std::set<std::string> forcing;
   for (const Path& path : change.replace_paths)
-    if (!path.empty() && change.reason == ActionReason::ReplaceBecauseCannotUpdate) forcing.insert(path[0].name.view());
-  std::string out = forcing.empty()
-                        ? reason_sentence(change)
-                        : fmt::format("because `{}` cannot be updated in place", fmt::join(forcing, "`, `"));
-  if (!change.cause.empty()) out += (out.empty() ? "" : "; ") + change.cause;
-  return out;
+    if (!path.empty() && change.reason == ActionReason::ReplaceBecauseCannotUpdate)
+      forcing.insert(argument_names(path));
+  return forcing.empty() ? reason_sentence(change)
+                         : fmt::format("because `{}` cannot be updated in place", fmt::join(forcing, "`, `"));
 }
 
 // A new key often gives the object a new name too, and then nothing proves that it is the same.
@@ -37,42 +45,59 @@ const InstanceChange* only_create_beside(const Plan& plan, const InstanceChange&
   return found;
 }
 
+Hazard loss_of(const FinishedPlan& with, const Verdict& verdict, const std::optional<SideEffect>& effect) {
+  const InstanceChange& change = *verdict.destroy;
+  std::vector<std::string> causes{cause_of_destroy(change), effect ? effect->cause : ""};
+  if (const InstanceChange* create =
+          change.reason == ActionReason::DeleteBecauseEachKey ? only_create_beside(with.plan, change) : nullptr)
+    causes.push_back(
+        fmt::format("if `{}` is this object under a new name, a move keeps it", create->address.to_string()));
+  // The diff has the whole trace of a replacement, which may fill several lines.
+  if (!is_replace(change.action)) causes.insert(causes.begin() + 1, change.cause);
+  std::erase(causes, "");
+  std::string cause = fmt::format("{}", fmt::join(causes, "; "));
+  const std::string address = change.address.to_string();
+  const bool is_secret = verdict.stake == Stake::Secret;
+  Diagnostics found;
+  found
+      .emit(with.range_of(change), diag::DataDestroyed, is_replace(change.action) ? "replaces" : "destroys", address,
+            is_secret ? "holds a secret that the configuration cannot bring back" : "holds data or keys",
+            cause.empty() ? "" : " (" + printable(cause) + ")")
+      .address(address)
+      .help(effect ? effect->to_keep : "`protect_data` is on");
+  Hazard out = hazard_of(change.address, verdict.stake, found.all().front(),
+                         is_secret ? "to give up the secret" : "to lose its contents");
+  out.sign = effect ? Hazard::Sign::SideEffect : Hazard::Sign::Asked;
+  out.cause = std::move(cause);
+  return out;
+}
+
 }  // namespace
 
-void record_destroys(Plan& plan, const PlanOptions& options) {
-  for (const InstanceChange& change : plan.changes) {
-    if (!is_destroy(change.action)) continue;
-    if (options.allows_destroy(change.address)) plan.review.allowed_destroys.insert(change.address.to_string());
-    if (plan.mode != PlanMode::Normal || !holds_data(change.address.resource.type, options)) continue;
-    std::string& cause = plan.review.data_destroys[change.address.to_string()] = cause_of_destroy(change);
-    if (const InstanceChange* create =
-            change.reason == ActionReason::DeleteBecauseEachKey ? only_create_beside(plan, change) : nullptr)
-      cause += fmt::format("; if `{}` is this object under a new name, a move keeps it", create->address.to_string());
+void add_losses(const FinishedPlan& with, std::span<const Verdict> verdicts, std::vector<Hazard>& out) {
+  std::optional<SideEffects> effects;
+  for (const Verdict& verdict : verdicts) {
+    if (verdict.stake == Stake::None) continue;
+    if (!effects) effects.emplace(with);
+    // An objection stops the plan too, and says more.
+    const bool may_stop = is_lasting(verdict.stake) && verdict.objections.empty();
+    out.push_back(loss_of(with, verdict, may_stop ? effects->of(*verdict.destroy) : std::nullopt));
   }
 }
 
-void refuse_data_destroys(const FinishedPlan& with, Diagnostics& diags) {
-  if (!with.options.protects_data || with.context.test != nullptr) return;
-  for (const InstanceChange& change : with.plan.changes) {
-    if (!is_destroy(change.action) || with.options.allows_destroy(change.address) ||
-        !holds_data(change.address.resource.type, with.options))
-      continue;
-    const std::string address = change.address.to_string();
-    const std::string cause = cause_of_destroy(change);
-    const std::string path(superseded_path(change.address.resource.name));
-    diags
-        .emit(with.range_of(change), diag::DataDestroyed, is_replace(change.action) ? "replaces" : "destroys", address,
-              cause.empty() ? "" : " (" + printable(cause) + ")")
-        .address(address)
-        .help(fmt::format("`protect_data` is on; to lose its contents, pass `-allow-destroy={}`, or list it in "
-                          "`allow_destroy` in `pravoc.hcl`",
-                          shell_word(path.empty() ? address : path)));
-  }
+void object_for_deferred_reads(const FinishedPlan& with, std::span<Verdict> verdicts) {
+  for (Verdict& verdict : verdicts)
+    if (const auto origin = with.plan.origins.find(verdict.destroy->address);
+        verdict.stake != Stake::None && is_replace(verdict.destroy->action) && origin != with.plan.origins.end() &&
+        !origin->second.deferred_read.empty())
+      verdict.objections.push_back(
+          {Objection::Kind::DeferredRead, true, with.range_of(*verdict.destroy), origin->second.deferred_read});
 }
 
 // The list may be for many roots, so a type counts only if this root uses its provider.
 void report_unknown_data_types(const FinishedPlan& with, Diagnostics& diags) {
-  for (const std::string& type : with.options.data_types) {
+  for (const std::string& entry : with.plan.policy.data_types) {
+    const std::string type = entry.substr(entry.starts_with('!') ? 1 : 0);
     const std::string prefix = type.substr(0, type.find('_')) + '_';
     const auto relative = std::ranges::find_if(with.plan.changes, [&](const InstanceChange& change) {
       return change.address.resource.type.starts_with(prefix);

@@ -1,14 +1,13 @@
 // The destroys of objects that hold data or keys (docs/reference/safeguards.md#objects-that-hold-data).
 #pragma once
 
-#include "runtime/exec/guards/finished_plan.h"
+#include "runtime/exec/guards/verdicts.h"
 
 namespace pravo::runtime {
 
-// Fills in ReviewRecord::data_destroys and `allowed_destroys`.
-void record_destroys(Plan& plan, const PlanOptions& options);
-// With `protect_data`.
-void refuse_data_destroys(const FinishedPlan& with, Diagnostics& diags);
+// One for each destroy with a stake, whether it is asked for or not.
+void add_losses(const FinishedPlan& with, std::span<const Verdict> verdicts, std::vector<Hazard>& out);
+void object_for_deferred_reads(const FinishedPlan& with, std::span<Verdict> verdicts);
 void report_unknown_data_types(const FinishedPlan& with, Diagnostics& diags);
 
 }  // namespace pravo::runtime

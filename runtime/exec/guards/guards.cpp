@@ -18,39 +18,39 @@ void report_split_secrets(const FinishedPlan& with, Diagnostics& diags) {
   report_diverging_secrets(with.plan, *with.context.order, with.providers, diags);
 }
 
-struct Guard {
-  void (*run)(const FinishedPlan&, Diagnostics&);
-  bool is_strict = false;  // `-strict` makes its warnings errors
-};
-
-constexpr Guard kGuards[] = {
-    {report_wanted_objects, true},
-    {refuse_data_destroys},
-    {report_unknown_data_types},
-    {report_unused_allowances},
-    {report_renamed_imports, true},
-    {report_recompressed_values},
-    {report_forgotten},
-    {report_action_cycles},
-    {refuse_idle_round},
-    {refuse_uses_of_ignored_refreshes},
-    {report_split_secrets},
+constexpr void (*kGuards[])(const FinishedPlan&, Diagnostics&) = {
+    report_unknown_data_types, report_unused_allowances, report_recompressed_values,       report_forgotten,
+    report_action_cycles,      refuse_idle_round,        refuse_uses_of_ignored_refreshes, report_split_secrets,
 };
 
 }  // namespace
 
+std::vector<Hazard> find_hazards(const FinishedPlan& with) {
+  const std::vector<Verdict> verdicts = judge_destroys(with);
+  std::vector<Hazard> out;
+  add_objections(with, verdicts, out);
+  add_losses(with, verdicts, out);
+  if (!with.of_walk.has_errors()) add_renamed_imports(with, out);
+  return out;
+}
+
 Diagnostics run_guards(const FinishedPlan& with) {
   Diagnostics out;
-  for (const Guard& guard : kGuards) {
-    Diagnostics found;
-    guard.run(with, found);
-    if (guard.is_strict && with.options.is_strict) found.set_severity(Severity::Error);
-    for (const Diagnostic& d : found.all()) {
-      auto added = out.add(d);
-      // Its help offers `-allow-destroy`, which reads as if the apply needed that.
-      if (guard.is_strict && d.severity == Severity::Warning && d.notes.empty())
-        added.note({}, "this warning does not stop an apply; `-strict` does");
-    }
+  for (const auto guard : kGuards) guard(with, out);
+  return out;
+}
+
+std::vector<Hazard> hazards_of_destroys(const Plan& plan, const Diagnostic& finding, Hazard::Sign sign) {
+  std::map<std::string_view, Stake> stakes;
+  for (const Hazard& hazard : plan.review.hazards)
+    if (hazard.is_loss()) stakes.emplace(hazard.address, hazard.stake);
+  std::vector<Hazard> out;
+  for (const InstanceChange& change : plan.changes) {
+    if (!is_destroy(change.action) || change.address.resource.mode != ResourceMode::Managed) continue;
+    Hazard& hazard = out.emplace_back(hazard_of(change.address, Stake::None, finding, "if the destroy is intended"));
+    if (const auto found = stakes.find(hazard.address); found != stakes.end()) hazard.stake = found->second;
+    hazard.sign = sign;
+    hazard.group = diagnostic_id(finding.kind);
   }
   return out;
 }

@@ -18,7 +18,10 @@ struct Guarded : testing::PlanFixture {
   std::string findings() {
     const std::vector<Rename> renames = find_renames(finished());
     record_renames(renames, plan.review);
-    return summary(run_guards(finished(renames)));
+    plan.review.hazards = find_hazards(finished(renames));
+    Diagnostics found = judge_hazards(plan.review.hazards, plan.policy);
+    found.append(run_guards(finished(renames)));
+    return summary(found);
   }
   FinishedPlan finished(std::span<const Rename> renames = {}) {
     return {plan, context, options, providers, {}, of_walk, renames};
@@ -31,16 +34,15 @@ struct Guarded : testing::PlanFixture {
 TEST_CASE("each guard reports its harm, and nothing beside it") {
   const testing::ChangeRow import{NoOp, "t.a", "id=1 name=x", "id=1 name=x", "import"};
   const std::vector<std::pair<Rows, std::string>> table = {
-      {{{Delete, "t.old", "id=1", "", "protected"}}, "warning protected-destroy"},
+      {{{Delete, "t.old", "id=1", "", "protected"}}, "error protected-destroy"},
       {{{Delete, "t.old", "id=1"}}, ""},
-      {{{DeleteThenCreate, "t.a", "id=1", "id=?", "protected"}}, "warning protected-destroy"},
-      {{{Delete, "u.old", "id=m"}, {NoOp, "t.kept", "id=m/s", "", "unplanned needs=u.old"}},
-       "warning protected-destroy"},
+      {{{DeleteThenCreate, "t.a", "id=1", "id=?", "protected"}}, "error protected-destroy"},
+      {{{Delete, "u.old", "id=m"}, {NoOp, "t.kept", "id=m/s", "", "unplanned needs=u.old"}}, "error protected-destroy"},
       {{{Delete, "u.old", "id=m"}, {NoOp, "t.kept", "id=mm/s", "", "unplanned needs=u.old"}}, ""},
       {{{Delete, "u.old", "id=m"}, {NoOp, "t.kept", "id=m/s", "", "unplanned"}}, ""},
       {{{Delete, "u.old", "id=m"}, {NoOp, "t.b", "id=m/s", "", "unplanned needs=u.old"}}, ""},
       {{{Forget, "t.old", "id=1", "", "protected"}}, "warning objects-forgotten"},
-      {{{Delete, "t.old", "id=1 name=x"}, {Create, "t.kept", "", "id=? name=x"}}, "warning protected-destroy"},
+      {{{Delete, "t.old", "id=1 name=x"}, {Create, "t.kept", "", "id=? name=x"}}, "error protected-destroy"},
       {{{Delete, "t.old", "id=1 name=x"}, {Create, "t.kept", "", "id=? name=y"}}, ""},
       {{import, {Delete, "t.old", "id=1 name=x"}}, "error import-id-invalid"},
       {{import, {DeleteThenCreate, "t.c", "id=1 name=x", "id=? name=y"}}, "error import-id-invalid"},
@@ -65,8 +67,8 @@ TEST_CASE("strict makes likely harm an error, unless its destroy is allowed") {
            {"t.old", "warning objects-forgotten"},
            {"t.other", "error protected-destroy, warning allow-destroy-unused, warning objects-forgotten"}}) {
     Guarded t({{Delete, "t.old[1]", "id=1", "", "protected"}, {Forget, "t.gone", "id=2"}});
-    t.options.is_strict = true;
-    t.options.allowed_destroys = {TargetAddress::parse(allowed, t.plan.addresses()).value_or(TargetAddress())};
+    t.plan.policy.is_strict = true;
+    t.plan.policy.allowed = {TargetAddress::parse(allowed, t.plan.addresses()).value_or(TargetAddress())};
     const std::string expected = findings;
     CHECK(t.findings() == expected);
   }

@@ -49,14 +49,16 @@ void object_for_imports(const FinishedPlan& with, std::span<Verdict> verdicts) {
   }
 }
 
-void report_renamed_imports(const FinishedPlan& with, Diagnostics& diags) {
+void add_renamed_imports(const FinishedPlan& with, std::vector<Hazard>& out) {
   preflight::ObjectIdentifier identifier = with.identifier();
   for (const InstanceChange& change : with.plan.changes) {
     if (change.action != Action::Update || !is_declared_import(with, change)) continue;
     const std::string address = change.address.to_string();
-    if (const ObjectKeys found = identifier.before(change);
-        found.is_remote && have_other_names(found, identifier.after(change)))
-      diags.emit(with.range_of(change), diag::ImportRenames, address).address(address);
+    const ObjectKeys keys = identifier.before(change);
+    if (!keys.is_remote || !have_other_names(keys, identifier.after(change))) continue;
+    Diagnostics found;
+    found.emit(with.range_of(change), diag::ImportRenames, address).address(address);
+    out.push_back({.finding = found.all().front(), .address = address});
   }
 }
 

@@ -6,6 +6,6 @@
 namespace pravo::runtime {
 
 void object_for_imports(const FinishedPlan& with, std::span<Verdict> verdicts);
-void report_renamed_imports(const FinishedPlan& with, Diagnostics& diags);
+void add_renamed_imports(const FinishedPlan& with, std::vector<Hazard>& out);
 
 }  // namespace pravo::runtime

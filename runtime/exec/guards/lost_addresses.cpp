@@ -9,6 +9,24 @@
 
 namespace pravo::runtime {
 
+std::vector<CalledModule> modules_around(const FinishedPlan& with, const ResourceAddress& resource) {
+  const StaticModules& modules = with.context.order->modules;
+  std::vector<CalledModule> out;
+  ModulePath parent;
+  uint32_t module = 0;
+  for (const ModulePath::Step& step : resource.module->steps()) {
+    const ModuleBody& body = modules.body(module);
+    const auto call = std::ranges::find_if(
+        body.calls, [&](const ModuleCallInfo& one) { return with.context.program.text(one.name) == step.name; });
+    if (call == body.calls.end()) break;
+    out.push_back({parent, step, &*call, key_kind(body, call->expand)});
+    parent = parent.child(step.name, step.key);
+    module = modules[module].children[static_cast<size_t>(call - body.calls.begin())];
+    if (module == UINT32_MAX) break;
+  }
+  return out;
+}
+
 void report_forgotten(const FinishedPlan& with, Diagnostics& diags) {
   std::vector<std::string> names;
   for (const InstanceChange& change : with.plan.changes)
@@ -21,32 +39,18 @@ void report_forgotten(const FinishedPlan& with, Diagnostics& diags) {
 
 // Modules do not move by themselves when `count` comes or goes, as resources do. Nobody should lose them unawares.
 void object_for_module_keys(const FinishedPlan& with, std::span<Verdict> verdicts) {
-  const StaticModules& modules = with.context.order->modules;
   for (Verdict& verdict : verdicts) {
-    const InstanceChange& change = *verdict.destroy;
-    if (change.reason != ActionReason::DeleteBecauseNoModule) continue;
-    ModulePath before;
-    uint32_t module = 0;
-    for (const ModulePath::Step& step : change.address.resource.module->steps()) {
-      const ModuleBody& body = modules.body(module);
-      auto call = std::find_if(body.calls.begin(), body.calls.end(),
-                               [&](const ModuleCallInfo& c) { return with.context.program.text(c.name) == step.name; });
-      if (call == body.calls.end()) break;
-      const InstanceKey::Kind kind = key_kind(body, call->expand);
-      const bool gets_key = step.key.is_none() && kind == InstanceKey::Kind::Number;
-      const bool loses_key = step.key == InstanceKey::at(0) && kind == InstanceKey::Kind::None;
-      if (gets_key || loses_key) {
-        std::string now = before.child(step.name, gets_key ? InstanceKey::at(0) : InstanceKey::none()).text();
-        std::string old = before.child(step.name, step.key).text();
-        verdict.objections.push_back({.kind = Objection::Kind::ModuleKey,
-                                      .range = call->range,
-                                      .address = std::move(now),
-                                      .old_module = std::move(old)});
-        break;
-      }
-      before = before.child(step.name, step.key);
-      module = modules[module].children[static_cast<size_t>(call - body.calls.begin())];
-      if (module == UINT32_MAX) break;
+    if (verdict.destroy->reason != ActionReason::DeleteBecauseNoModule) continue;
+    for (const CalledModule& module : modules_around(with, verdict.destroy->address.resource)) {
+      const bool gets_key = module.step.key.is_none() && module.keys == InstanceKey::Kind::Number;
+      const bool loses_key = module.step.key == InstanceKey::at(0) && module.keys == InstanceKey::Kind::None;
+      if (!gets_key && !loses_key) continue;
+      const ModulePath now = module.parent.child(module.step.name, gets_key ? InstanceKey::at(0) : InstanceKey::none());
+      verdict.objections.push_back({.kind = Objection::Kind::ModuleKey,
+                                    .range = module.call->range,
+                                    .address = now.text(),
+                                    .old_module = module.text()});
+      break;
     }
   }
 }

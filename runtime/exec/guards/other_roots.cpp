@@ -6,6 +6,7 @@
 #include "ir/diagnostics/preflight.h"
 #include "runtime/exec/guards/contents.h"
 #include "runtime/exec/guards/read_objects.h"
+#include "runtime/exec/guards/stakes.h"
 #include "runtime/exec/guards/verdict_text.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/show/published_plan.h"
@@ -63,8 +64,15 @@ Sameness sameness_of_roots(const ObjectOfRoot& a, const ObjectOfRoot& b) {
   return has_its_name || has_its_block ? Sameness::Possible : same;
 }
 
+Hazard& add_hazard_of_root(const RootObject& object, const Diagnostics& found, std::string purpose,
+                           std::vector<Hazard>& out) {
+  Hazard& hazard = out.emplace_back(hazard_of(object.object, object.stake, found.all().front(), std::move(purpose)));
+  if (hazard.address != object.address) hazard.confirmations = {hazard.address = object.address};
+  return hazard;
+}
+
 // False if the other root has no objection.
-bool report_wanted_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& wanted, Diagnostics& out) {
+bool report_wanted_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& wanted, std::vector<Hazard>& out) {
   using enum RootObject::Use;
   const RootObject& lost = *destroy.object;
   const RootObject::Use use = wanted.object->use;
@@ -83,16 +91,13 @@ bool report_wanted_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& wa
                     fmt::format("{} it again as `{}`", who, wanted.object->address))
        : found.emit({}, diag::DestroyStillUsed, lost.address, fmt::format("{} as `{}`", who, wanted.object->address)))
       .address(lost.address)
-      .help(fmt::format(
-          "{}{}; to destroy it with its contents, list its address in `allow_destroy` of the `plan` block in "
-          "this root's `pravoc.hcl`",
-          lost.advice, use == Create && lost.keys.is_remote ? ", and import it in the other root" : ""));
-  if (destroy.root->is_strict || (use == Import && same == Sameness::Certain)) found.set_severity(Severity::Error);
-  out.append(std::move(found));
+      .help(lost.advice + (use == Create && lost.keys.is_remote ? ", and import it in the other root" : ""));
+  Hazard& hazard = add_hazard_of_root(lost, found, "to destroy it with its contents", out);
+  if (use == Import && same == Sameness::Certain) hazard.sign = Hazard::Sign::Contradiction;
   return true;
 }
 
-bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& kept, Diagnostics& out) {
+bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& kept, std::vector<Hazard>& out) {
   const RootObject& outer = *destroy.object;
   const RootObject& inner = *kept.object;
   if (outer.keys.source != inner.keys.source || outer.keys.provider != inner.keys.provider ||
@@ -103,28 +108,27 @@ bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& 
   Diagnostics found;
   (inner.is_protected ? found.emit({}, diag::ProtectedDestroy, outer.address, what)
                       : found.emit({}, diag::DestroyStillUsed, outer.address, what))
-      .address(outer.address)
-      .help(
-          "to destroy it with its contents, list its address in `allow_destroy` of the `plan` block in this root's "
-          "`pravoc.hcl`");
-  if (destroy.root->is_strict) found.set_severity(Severity::Error);
-  out.append(std::move(found));
+      .address(outer.address);
+  Hazard& hazard = add_hazard_of_root(outer, found, "to destroy it with its contents", out);
+  if (inner.is_protected) hazard.sign = Hazard::Sign::Protection;
   return true;
 }
 
 // One finding is enough: two roots with one state would have one for each object.
-bool report_managed_twice(const ObjectOfRoot& first, const ObjectOfRoot& second, Diagnostics& out) {
+bool report_managed_twice(const ObjectOfRoot& first, const ObjectOfRoot& second, std::vector<Hazard>& out) {
   if (second.object->use != RootObject::Use::Keep || first.object->keys.claim.empty() ||
       !preflight::is_second_address(first.object->keys, second.object->keys))
     return false;
-  if (std::ranges::count(out.all(), diag::ManagedTwice.kind, &Diagnostic::kind) == 0)
-    out.emit({}, diag::ManagedTwice, first.object->address,
-             fmt::format("`{}` of the root `{}`", second.object->address, second.root->label))
-        .address(first.object->address);
+  Diagnostics found;
+  found
+      .emit({}, diag::ManagedTwice, first.object->address,
+            fmt::format("`{}` of the root `{}`", second.object->address, second.root->label))
+      .address(first.object->address);
+  out.push_back({.finding = found.all().front(), .sign = Hazard::Sign::Doubt, .group = "managed twice"});
   return true;
 }
 
-bool report_created_twice(const ObjectOfRoot& first, const ObjectOfRoot& second, Diagnostics& out) {
+bool report_created_twice(const ObjectOfRoot& first, const ObjectOfRoot& second, std::vector<Hazard>& out) {
   if (second.object->use != RootObject::Use::Create || first.object->keys.claim.empty() ||
       sameness(first.object->keys, second.object->keys) != Sameness::Certain)
     return false;
@@ -133,8 +137,7 @@ bool report_created_twice(const ObjectOfRoot& first, const ObjectOfRoot& second,
       .emit({}, diag::DuplicateIdentity, first.object->address, second.root->label + ": " + second.object->address,
             "one name")
       .address(first.object->address);
-  if (!first.root->is_strict) found.set_severity(Severity::Warning);
-  out.append(std::move(found));
+  out.push_back({found.all().front()});
   return true;
 }
 
@@ -143,7 +146,8 @@ bool report_created_twice(const ObjectOfRoot& first, const ObjectOfRoot& second,
 RootObjects list_root_objects(const FinishedPlan& with, const std::string& label) {
   using enum RootObject::Use;
   const Plan& plan = with.plan;
-  RootObjects out{label, plan.environment, plan.review.is_strict};
+  RootObjects out{label, plan.environment, plan.policy};
+  Stakes stakes(with);
   preflight::ObjectIdentifier identifier = with.identifier();
   const auto shown = [&](std::string text) { return without_keys(std::move(text), plan.review.redactions.keys); };
   const auto add = [&](RootObject::Use use, const InstanceChange& change) {
@@ -170,10 +174,11 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
                          : "to keep the value, leave it in this root, and give it to the other one as an output";
     out.objects.push_back(
         {use, shown(change.address.to_string()), std::move(keys), comes_back, advice, block,
-         (record != nullptr && record->prevent_destroy) || (node != kNoNode && with.graph.info(node).prevent_destroy)});
+         (record != nullptr && record->prevent_destroy) || (node != kNoNode && with.graph.info(node).prevent_destroy),
+         change.address, use == Destroy ? stakes.of_destroy(change) : Stake::None});
   };
   for (const InstanceChange& change : plan.changes) {
-    if (is_destroy(change.action) && !with.options.allows_destroy(change.address)) add(Destroy, change);
+    if (is_destroy(change.action)) add(Destroy, change);
     if (change.is_import())
       add(Import, change);
     else if (change.action == Action::Create || is_replace(change.action))
@@ -185,7 +190,7 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
   return out;
 }
 
-std::vector<Diagnostics> judge_roots(std::span<const RootObjects> roots) {
+std::vector<std::vector<Hazard>> find_hazards_between(std::span<const RootObjects> roots) {
   using enum RootObject::Use;
   std::multimap<std::string, ObjectOfRoot> wanted;
   // An object gets one finding, so the surest signs come first.
@@ -201,17 +206,17 @@ std::vector<Diagnostics> judge_roots(std::span<const RootObjects> roots) {
         if (object.use == Keep && object.is_protected == is_protected)
           for (const std::string_view id : enclosing_ids(object.keys.id))
             contents.emplace(id, ObjectOfRoot{&root, &object});
-  const auto judge = [&](const ObjectOfRoot& own, Diagnostics& diags) {
+  const auto judge = [&](const ObjectOfRoot& own, std::vector<Hazard>& hazards) {
     const auto report = own.object->use == Destroy ? report_wanted_elsewhere
                         : own.object->use == Keep  ? report_managed_twice
                                                    : report_created_twice;
     for (const std::string& key : search_keys(*own.object))
       for (auto [at, end] = wanted.equal_range(key); at != end; ++at)
-        if (at->second.root != own.root && report(own, at->second, diags)) return;
+        if (at->second.root != own.root && report(own, at->second, hazards)) return;
     for (auto [at, end] = contents.equal_range(own.object->keys.id); own.object->use == Destroy && at != end; ++at)
-      if (at->second.root != own.root && report_contents_elsewhere(own, at->second, diags)) return;
+      if (at->second.root != own.root && report_contents_elsewhere(own, at->second, hazards)) return;
   };
-  std::vector<Diagnostics> out(roots.size());
+  std::vector<std::vector<Hazard>> out(roots.size());
   for (size_t i = 0; i < roots.size(); ++i)
     for (const RootObject& object : roots[i].objects)
       if (object.use != Import && object.use != Read) judge({&roots[i], &object}, out[i]);

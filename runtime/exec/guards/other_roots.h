@@ -19,17 +19,20 @@ struct RootObject {
   std::string advice{};        // of a destroy: how to keep the object
   std::string block{};         // of a destroy or a create: its type and name
   bool is_protected = false;
+  InstanceAddress object{};
+  Stake stake = Stake::None;  // of a destroy
 };
 
 struct RootObjects {
   std::string label;
   std::string environment;
-  bool is_strict = false;
+  DestroyPolicy policy{};
   std::vector<RootObject> objects{};
+  std::vector<Hazard> destroys{};  // from hazards_of_destroys()
 };
 
 RootObjects list_root_objects(const FinishedPlan& with, const std::string& label);
-// The findings of each root.
-std::vector<Diagnostics> judge_roots(std::span<const RootObjects> roots);
+// The hazards of each root, for judge_hazards().
+std::vector<std::vector<Hazard>> find_hazards_between(std::span<const RootObjects> roots);
 
 }  // namespace pravo::runtime

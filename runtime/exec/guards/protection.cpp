@@ -39,7 +39,7 @@ void report_unused_allowances(const FinishedPlan& with, Diagnostics& diags) {
       return d.kind == diag::AlreadyExists.kind && d.address == change.address.to_string();
     });
   };
-  for (const TargetAddress& allowed : with.options.allowed_destroys)
+  for (const TargetAddress& allowed : with.plan.policy.allowed)
     if (std::ranges::none_of(with.plan.changes, [&](const InstanceChange& change) {
           return allowed.contains(change.address) && (is_destroy(change.action) || overwrites(change));
         }))

@@ -8,8 +8,10 @@
 #include <re2/re2.h>
 
 #include "runtime/exec/apply/declared_objects.h"
+#include "runtime/exec/core/data_types.h"
 #include "runtime/exec/guards/generated_values.h"
 #include "runtime/exec/guards/renames.h"
+#include "runtime/exec/guards/stakes.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/plan/rename.h"
@@ -65,13 +67,15 @@ void object_for_renames(const FinishedPlan& with, std::span<Verdict> verdicts) {
       const InstanceChange& create = *found->second->create;
       const Rename::Evidence evidence = found->second->evidence;
       verdict.objections.push_back({Objection::Kind::Create, evidence == Rename::Evidence::Proof, with.range_of(create),
-                                    evidence == Rename::Evidence::Ambiguous ? "" : create.address.to_string(),
-                                    &create});
+                                    evidence == Rename::Evidence::Ambiguous ? "" : create.address.to_string(), &create,
+                                    "", evidence == Rename::Evidence::Several});
     }
 }
 
-// As when a `random_string` becomes a `random_password`: an object that held the old value gets the new one.
+// As when a `random_string` becomes a `random_password`: the new type shows that the value is a secret, or an object
+// that held the old value gets the new one.
 void object_for_retyped_values(const FinishedPlan& with, std::span<Verdict> verdicts) {
+  Stakes stakes(with);
   for (Verdict& verdict : verdicts) {
     const InstanceChange& old = *verdict.destroy;
     if (!can_move(old) || !verdict.keys.is_generated() || with.plan.mode != PlanMode::Normal) continue;
@@ -90,7 +94,9 @@ void object_for_retyped_values(const FinishedPlan& with, std::span<Verdict> verd
              switch_from(values, user.before.without_deep_marks(), user.after) != Switch::None &&
              with.graph.depends_on(block, declared_block(with.graph, create->address.resource));
     };
-    if (std::ranges::any_of(with.plan.changes, switches))
+    const Stake stake = stakes.of_type(create->provider, create->address.resource.type);
+    if (!declared_stake(verdict.keys.type, with.plan.policy)) verdict.stake = std::max(verdict.stake, stake);
+    if (stake == Stake::Secret || std::ranges::any_of(with.plan.changes, switches))
       verdict.objections.push_back(
           {Objection::Kind::Create, false, with.range_of(*create), create->address.to_string(), &*create});
   }

@@ -76,9 +76,9 @@ void object_for_moves(const FinishedPlan& with, std::span<Verdict> verdicts) {
       if (is_replace(change->action) && verdict_of.contains(change))
         verdict_of[change]->objections.push_back({Objection::Kind::ReplacedMove, true, move.range});
     if (was_applied || !std::ranges::all_of(moved, is_lost)) continue;
-    if (!moved.empty())
-      verdict_of[moved.front()]->objections.push_back({Objection::Kind::MoveWithoutDestination, true, move.range});
-    else if (const InstanceChange* lost = missed_source(creates, destroys, identifier))
+    for (const InstanceChange* lost : moved)
+      verdict_of[lost]->objections.push_back({Objection::Kind::MoveWithoutDestination, true, move.range});
+    if (const InstanceChange* lost = moved.empty() ? missed_source(creates, destroys, identifier) : nullptr)
       verdict_of[lost]->objections.push_back({Objection::Kind::MoveWithoutSource, false, move.range});
   }
 }

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include <fmt/format.h>
+#include <llvm/Support/ErrorHandling.h>
 
 #include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/runtime.h"
@@ -25,11 +25,10 @@ bool has_managed_object(const Plan& plan, const std::string& address) {
 
 class VerdictText {
  public:
-  VerdictText(const FinishedPlan& with, const Verdict& verdict, const Objection& objection, Diagnostics& diags,
-              size_t alike)
-      : with_(with), destroy_(*verdict.destroy), objection_(objection), diags_(diags), alike_(alike) {}
+  VerdictText(const FinishedPlan& with, const Verdict& verdict, const Objection& objection, size_t alike)
+      : with_(with), destroy_(*verdict.destroy), stake_(verdict.stake), objection_(objection), alike_(alike) {}
 
-  void report() {
+  Hazard report() {
     using enum Objection::Kind;
     const SourceRange range = objection_.range;
     switch (objection_.kind) {
@@ -48,14 +47,13 @@ class VerdictText {
         return report_protection(other_, fmt::format("seems to contain the protected `{}`", other_));
       case MoveWithoutSource:
       case MoveWithoutDestination:
-        diags_
-            .emit(range, diag::MoveUnmatched, objection_.kind == MoveWithoutSource ? "source" : "destination", address_,
-                  shell_word(address_))
-            .address(address_);
-        return;
+        return report_unmatched_move();
       case ModuleKey:
-        diags_.emit(range, diag::ModuleKeyChanged, objection_.old_module, other_).address(objection_.old_module);
-        return;
+        return report_module_key();
+      case DeferredRead:
+        return advise(diags_.emit(range, diag::ReplacedByDeferredRead, address_, other_).note({}, destroy_.cause),
+                      "the value may not change at all, so apply the dependency first, or narrow the `depends_on`",
+                      "to lose the contents");
       case ReplacedMove:
         return advise(diags_.emit(range, diag::MoveReplaced, destroy_.previous_address, address_),
                       std::string(kAvoidReplacement));
@@ -68,6 +66,7 @@ class VerdictText {
       case Content:
         return report_use(fmt::format("seems to contain `{}`", other_));
     }
+    llvm_unreachable("each kind has a case");
   }
 
  private:
@@ -75,12 +74,32 @@ class VerdictText {
       "to keep the object, match or ignore the arguments that force the replacement";
   static constexpr std::string_view kToDestroy = "to destroy it with its contents";
 
-  void advise(Diagnostics::Builder report, const std::string& to_keep, std::string_view otherwise = kToDestroy) const {
-    const std::string path = alike_ > 0 ? destroy_.address.resource.to_string()
-                                        : std::string(superseded_path(destroy_.address.resource.name));
-    report.address(objection_.kind == Objection::Kind::Import ? other_ : address_)
-        .help(fmt::format("{}; {}, pass `-allow-destroy={}`", to_keep, otherwise,
-                          shell_word(path.empty() ? address_ : path)));
+  // Of the diagnostic that has been emitted.
+  Hazard hazard(std::string_view purpose, Hazard::Sign sign = Hazard::Sign::Objection) const {
+    Hazard out = hazard_of(destroy_.address, stake_, diags_.all().front(), std::string(purpose));
+    out.sign = sign;
+    return out;
+  }
+
+  Hazard advise(Diagnostics::Builder report, std::string to_keep, std::string_view purpose = kToDestroy) const {
+    report.address(objection_.kind == Objection::Kind::Import ? other_ : address_).help(std::move(to_keep));
+    return hazard(purpose);
+  }
+
+  Hazard report_unmatched_move() {
+    const SourceRange range = objection_.range;
+    const bool lacks_source = objection_.kind == Objection::Kind::MoveWithoutSource;
+    diags_.emit(range, diag::MoveUnmatched, lacks_source ? "source" : "destination", address_).address(address_);
+    Hazard out = hazard("to destroy the object");
+    if (!lacks_source) out.group = fmt::format("move {} {}", range.file.index, range.begin);
+    return out;
+  }
+
+  Hazard report_module_key() {
+    diags_.emit(objection_.range, diag::ModuleKeyChanged, objection_.old_module, other_).address(objection_.old_module);
+    Hazard out = hazard("to destroy them");
+    out.confirmations = {out.group = objection_.old_module};
+    return out;
   }
 
   std::string how_to_keep_import() const {
@@ -91,7 +110,7 @@ class VerdictText {
                              : "to keep the object, use a `moved` block from that address";
   }
 
-  void report_import() {
+  Hazard report_import() {
     if (!objection_.is_proved)
       return advise(diags_.emit(objection_.range, diag::ImportDestroyed, other_,
                                 fmt::format("destroys `{}`, which has the same id", address_)),
@@ -101,15 +120,15 @@ class VerdictText {
               fmt::format("names the object that this plan destroys at `{}`", address_))
         .address(other_)
         .help(how_to_keep_import());
+    return hazard("", Hazard::Sign::Contradiction);
   }
 
-  void report_protection(const std::string& protected_address, const std::string& why) {
+  Hazard report_protection(const std::string& protected_address, const std::string& why) {
+    const bool is_undeclared = destroy_.action == Action::Delete && with_.plan.mode == PlanMode::Normal;
     diags_.emit(objection_.range, diag::ProtectedDestroy, address_, why)
         .address(protected_address)
-        .help(destroy_.action == Action::Delete && with_.plan.mode == PlanMode::Normal
-                  ? retirement_help(destroy_.address)
-                  : fmt::format("if that is intended, repeat the command with `-allow-destroy={}`",
-                                shell_word(address_)));
+        .help(is_undeclared ? how_to_keep_undeclared(destroy_.address) : "");
+    return hazard(is_undeclared ? "to destroy it" : "if that is intended", Hazard::Sign::Protection);
   }
 
   std::string how_to_keep_created(bool is_proposed) const {
@@ -126,7 +145,7 @@ class VerdictText {
         move);
   }
 
-  void report_create() {
+  Hazard report_create() {
     if (other_.empty())
       return advise(diags_.emit(with_.range_of(destroy_), diag::MoveMissing, address_, "gives its user a new value"),
                     fmt::format("to keep the value, look up which address that user reads now, and {}",
@@ -134,28 +153,32 @@ class VerdictText {
                     "for a rotation");
     const auto rename = with_.plan.review.renames.find(address_);
     const bool is_proposed = rename != with_.plan.review.renames.end() && rename->second == other_;
-    // The proposal says as much.
-    if (is_proposed && !objection_.is_proved && !with_.options.is_strict) return;
-    const std::string what = !objection_.is_proved ? fmt::format("creates `{}`, which resembles it", other_)
+    const std::string what = !objection_.is_proved ? fmt::format("creates `{}`, which resembles it{}", other_,
+                                                                 objection_.is_one_of_several ? ", as others may" : "")
                              : objection_.change->action == Action::Update
                                  ? fmt::format("gives its name to `{}`", other_)
                                  : fmt::format("creates the same object as `{}`", other_);
-    advise(diags_.emit(with_.range_of(destroy_), diag::MoveMissing, address_,
-                       alike_ == 0 ? what : fmt::format("{}; likewise for {} more of its instances", what, alike_)),
-           how_to_keep_created(is_proposed),
-           objection_.is_proved ? kToDestroy : "if the new one is another object or a rotation");
+    Hazard out =
+        advise(diags_.emit(with_.range_of(destroy_), diag::MoveMissing, address_,
+                           alike_ == 0 ? what : fmt::format("{}; likewise for {} more of its instances", what, alike_)),
+               how_to_keep_created(is_proposed),
+               objection_.is_proved ? kToDestroy : "if the new one is another object or a rotation");
+    if (is_proposed && !objection_.is_proved) out.sign = Hazard::Sign::Resemblance;
+    return out;
   }
 
-  void report_use(const std::string& use, const std::string& note = {}) {
+  Hazard report_use(const std::string& use, const std::string& note = {}) {
     auto report = diags_.emit(with_.range_of(destroy_), diag::DestroyStillUsed, address_, use);
     if (!note.empty()) report.note({}, note);
-    advise(report, destroy_.action == Action::Delete ? how_to_forget(with_, destroy_) : std::string(kAvoidReplacement));
+    return advise(report,
+                  destroy_.action == Action::Delete ? how_to_forget(with_, destroy_) : std::string(kAvoidReplacement));
   }
 
   const FinishedPlan& with_;
   const InstanceChange& destroy_;
+  const Stake stake_;
   const Objection& objection_;
-  Diagnostics& diags_;
+  Diagnostics diags_;
   const size_t alike_;  // the other instances that this finding stands for
   const std::string address_ = destroy_.address.to_string();
   const std::string& other_ = objection_.address;
@@ -179,8 +202,7 @@ std::string how_to_forget(const FinishedPlan& with, const InstanceChange& destro
                      address.find('[') == std::string::npos ? "" : " and no instance keys");
 }
 
-void report_wanted_objects(const FinishedPlan& with, Diagnostics& diags) {
-  const std::vector<Verdict> verdicts = judge_destroys(with);
+void add_objections(const FinishedPlan& with, std::span<const Verdict> verdicts, std::vector<Hazard>& out) {
   // When a list shifts, each of its later elements is created again at its neighbour's address.
   const auto shifted_block = [](const Verdict& verdict) {
     const InstanceChange* create = verdict.objections.empty() ? nullptr : verdict.objections.front().change;
@@ -191,16 +213,13 @@ void report_wanted_objects(const FinishedPlan& with, Diagnostics& diags) {
   };
   std::map<std::string, size_t> shifted;
   for (const Verdict& verdict : verdicts) ++shifted[shifted_block(verdict)];
-  std::set<std::string> modules;
   for (const Verdict& verdict : verdicts) {
     const std::string block = shifted_block(verdict);
-    const size_t instances = block.empty() ? 1 : std::exchange(shifted[block], 0);
+    const size_t alike = block.empty() ? 0 : shifted[block] - 1;
     for (const Objection& objection : verdict.objections) {
-      if (instances == 0 ||
-          (objection.kind >= Objection::Kind::ReplacedMove && &objection != verdict.objections.data()))
-        break;
-      if (objection.old_module.empty() || modules.insert(objection.old_module).second)
-        VerdictText(with, verdict, objection, diags, instances - 1).report();
+      if (objection.kind >= Objection::Kind::ReplacedMove && &objection != verdict.objections.data()) break;
+      Hazard& hazard = out.emplace_back(VerdictText(with, verdict, objection, alike).report());
+      if (alike > 0) hazard.confirmations = {hazard.group = block};
     }
   }
 }

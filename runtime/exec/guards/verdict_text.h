@@ -1,4 +1,4 @@
-// The diagnostics of verdicts. Each says how to keep the object, and how to confirm its destroy.
+// The hazards of verdicts. Each says how to keep the object, and how to confirm its destroy.
 #pragma once
 
 #include "runtime/exec/guards/verdicts.h"
@@ -7,6 +7,6 @@ namespace pravo::runtime {
 
 // "to keep the object, ..."
 std::string how_to_forget(const FinishedPlan& with, const InstanceChange& destroy);
-void report_wanted_objects(const FinishedPlan& with, Diagnostics& diags);
+void add_objections(const FinishedPlan& with, std::span<const Verdict> verdicts, std::vector<Hazard>& out);
 
 }  // namespace pravo::runtime

@@ -21,6 +21,7 @@ struct Objection {
     MoveWithoutSource,
     MoveWithoutDestination,
     ModuleKey,
+    DeferredRead,
     // Each of these is reported only if nothing before it is.
     ReplacedMove,
     SecondAddress,
@@ -35,15 +36,17 @@ struct Objection {
   std::string address{};                   // of what wants the object; empty if that is ambiguous
   const InstanceChange* change = nullptr;  // of that, if it is a create or an import
   std::string old_module{};                // of ModuleKey
+  bool is_one_of_several = false;          // of Create
 };
 
 struct Verdict {
   const InstanceChange* destroy;
   preflight::ObjectKeys keys;
+  Stake stake;                          // also that of its contents
   std::vector<Objection> objections{};  // in the order of their kinds; none for an ordinary destroy
 };
 
-// One for each destroy that `-allow-destroy` does not confirm, also that of a replacement.
+// One for each destroy, also that of a replacement. A plan whose walk has failed gets no objections.
 std::vector<Verdict> judge_destroys(const FinishedPlan& with);
 
 }  // namespace pravo::runtime

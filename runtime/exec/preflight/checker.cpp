@@ -249,13 +249,19 @@ void Checker::report(const Case& c, Diagnostic d, bool may_change) const {
   // A rule says what a create does with a name that is taken; a rename may do something else.
   if (c.rule->kind == Kind::MustNotExist && (c.inspection.change->action == Action::Update || c.inspection.overwrites))
     d.severity = Severity::Warning;
-  const bool is_fatal =
-      d.severity == Severity::Error && !c.rule->only_warns && walk_.context.preflight->mode == PreflightMode::Error;
+  const bool is_guarded = applying_ && d.kind == diag::AlreadyExists.kind &&
+                          walk_.plan.review.guarded_creates.contains(c.inspection.change->address.to_string());
+  if (is_guarded) {
+    d.severity = Severity::Error;
+    d.notes.push_back({{}, overwrite_note(c.inspection.change->address.to_string())});
+  }
+  const bool is_fatal = d.severity == Severity::Error && (is_guarded || !c.rule->only_warns) &&
+                        walk_.context.preflight->mode == PreflightMode::Error;
   const bool later = is_fatal && may_change && !applying_;
   if (!is_fatal || later) d.severity = Severity::Warning;
   if (later) d.notes.push_back({{}, "a dependency of this resource changes first, so the apply checks this again"});
   record(c, later ? Status::Waiting : is_fatal ? Status::Failed : Status::Warned, d.message);
-  // `-strict` finds the diagnostics of a result by this.
+  // judge_preflight_warnings() finds the diagnostics of a result by this.
   d.subject = c.rule->name;
   c.inspection.findings.push_back(std::move(d));
 }

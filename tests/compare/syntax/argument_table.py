@@ -11,7 +11,8 @@ CHILD = {"m/main.tf": "variable a { default = 0 }; R c { input = var.a }; output
 DEPOT_CHILD = {"m/main.tf": REQUIRES + ITEM + 'data depot_kind k { name = "k" }; '
                "output o { value = data.depot_kind.k.secret }"}
 KINDS = {"depot/main/kind/k": "from-main", "depot/far/kind/k": "from-far"}
-KEYS = {"depot/main/key/a": "", "depot/main/key/b": "", "depot/far/key/distant": "", "main.tf": REQUIRES}
+KEYS = {"depot/main/key/a": "", "depot/main/key/b": "", "depot/far/key/distant": "", "main.tf": REQUIRES,
+        "pravoc.hcl": 'plan { data_types = ["!depot_key"] }'}
 OLD = {"terraform.tfstate": """{"version": 4, "serial": 1, "lineage": "l", "terraform_version": "1.5.0", "resources": [
   {"mode": "managed", "type": "terraform_data", "name": "old", "instances": [{"attributes": {"id": "x"}}],
    "provider": "provider[\\"terraform.io/builtin/terraform\\"]"}]}"""}

@@ -103,6 +103,15 @@ class Undeclared(EstateCase):
             self.estate.write("pravoc.hcl", settings)
             self.assert_quiet()
 
+    def test_a_saved_plan_repeats_the_warning_and_data_stops_it(self):
+        self.estate.write("copy/main.tf", SHARED)
+        self.estate.write("pravoc.hcl", block("plan", 'data_types = ["terraform_data"]'))
+        self.db("destroy -auto-approve", "[shared-state]", "-allow-destroy=terraform_data.a", code=1)
+        self.estate.remove("pravoc.hcl")
+        self.db("plan -destroy -out=saved")
+        self.assertEqual(json.loads(self.db("show -json saved"))["safeguards"][0]["code"], "shared-state")
+        self.db("apply saved", "[shared-state]")
+
     def test_a_declared_copy_is_refused_by_each_kind_of_apply(self):
         self.estate.write("pravoc.hcl", block('roots "*"', 'environments = ["prod"]'))
         self.estate.says("init ./...")

@@ -94,17 +94,20 @@ class Directories(ProjectCase):
 
     def test_roots_inherit_strict_plans(self):
         self.write({"app/db.tf": block('resource "terraform_data" "db"', "lifecycle { prevent_destroy = true }"),
-                    "pravoc.hcl": "plan { strict = true }\n", "spec/main.cue": PROVIDER + PROTECTED})
+                    "app/id.tf": block('resource "random_pet" "old"'), "pravoc.hcl": "plan { strict = true }\n", "spec/main.cue": PROVIDER + PROTECTED})
         self.says("check -strict ./...")
         self.apply("./...")
         self.write({"app/db.tf": "", "spec/main.cue": PROVIDER})
         for root in ("app", "spec"):
             for command in (f"plan {root}", f"apply -auto-approve {root}/...", f"-chdir={root} apply -auto-approve"):
                 self.says(command, "[protected-destroy]", code=1)
-        self.says("plan -strict=false app", "1 to destroy")
+        self.write("app/id.tf", block('resource "random_pet" "new"'))
+        plan = "plan -allow-destroy=terraform_data.db"
+        self.says(f"{plan} app", "[move-missing]", code=1)
+        self.says(f"{plan} -strict=false app", "2 to destroy")
         for file, text in (("app/pravoc.hcl", "plan { strict = false }"), ("main.tf", "")):
             self.write(file, text)
-            self.says("plan app", "1 to destroy")
+            self.says(f"{plan} app", "2 to destroy")
             self.remove(file)
         self.write("pravoc.hcl", 'plan { strict = "yes" }')
         self.says("plan net", "../pravoc.hcl:1", code=1)

@@ -100,7 +100,7 @@ class Hints(ProjectCase):
             self.says("test", text, code=code)
 
     def test_a_rename_inside_one_instance_of_a_module(self):
-        resource = block('resource "random_pet" "old"', 'prefix = "db"', "lifecycle { prevent_destroy = true }") + \
+        resource = block('resource "random_pet" "old"', 'prefix = "db"') + \
             block('resource "local_file" "old"', 'filename = terraform.workspace', 'content = "x"')
         self.write({"m/main.tf": resource,
                     "main.tf": block('module "m"', 'source = "./m"', "for_each = toset([terraform.workspace])")})

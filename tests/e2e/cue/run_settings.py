@@ -114,7 +114,7 @@ def switched_off(root):
     field = last_quoted(offered(said, "declare it again or move it with `$from`"))
     written(root / "imported", template + f'new: _kept & {{{field}: "db"}}').says("plan", "0 to destroy")
     directory = edited(root / "deleted", "a: _id & {SAFE}\ndb: _id & {SAFE}", "a: _id & {SAFE}")
-    directory.says("plan", "1 to destroy")
+    directory.says("plan", "[protected-destroy]", code=1)
     directory.write("db.cue", f"@if(db)\n{HEAD.splitlines()[0]}\ndb: _id & {{{PROTECTED}}}\n")
     directory.says("plan -t db -out=saved", "No changes")
     directory.says("apply saved", "0 destroyed")

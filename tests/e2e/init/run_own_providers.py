@@ -276,6 +276,8 @@ def run_case(root, name, settings, certificate, **more):
     steps, imports = CASES[name]
     case = Case(root, name, settings, certificate, **more)
     case.write(steps[0])
+    if name == "tls_private_key":  # its second step replaces the key
+        case.both(lambda directory: (directory / "pravoc.hcl").write_text('plan { data_types = ["!tls_private_key"] }'))
     answer = case.call(TERRAFORM, "init")
     expect(f"{name}: terraform init", answer.returncode == 0, answer)
     for tool in case.tools:

@@ -234,7 +234,7 @@ class Pipeline(Case):
         self.act("push")
         self.assertEqual(self.deployed(), ["dev b", "prod b"])
         self.commit(release(2))
-        self.assertIn("[data-destroyed]", self.act("push", code=1))
+        self.unapproved("destroy", self.act("push", code=1))
 
     def test_one_group_does_not_destroy_what_another_imports(self):
         self.start_small(root("db", "", "a"))

@@ -110,7 +110,8 @@ class ComputedProtection(DestroyCase):
         for command in (DESTROY, f"{APPLY} -var=n=0", f"{APPLY} -replace=module.m[0].terraform_data.a[0]"):
             self.project.says(command, "[prevent-destroy]", code=1)
             self.assertEqual(self.destroyed(), 0)
-            self.project.says(command + " -var=keep=false")
+            self.project.says(command + " -var=keep=false", "[protected-destroy]", code=1)
+            self.project.says(command + " -var=keep=false -allow-destroy=module.m")
             self.assertEqual(self.destroyed(), 1)
             self.project.remove("destroyed")
             self.project.apply()

@@ -73,8 +73,7 @@ output "i" {
 """
 NEW = ("-target=terraform_data.a", "-target=terraform_data.b", "-target=terraform_data.c[0]",
        '-target=terraform_data.many["y"]', "-target=terraform_data.many", "-target=module.m", "-target=module.n",
-       '-target=module.n["k1"]', "-target=module.m.terraform_data.p", "-target=terraform_data.nope",
-       '-target=terraform_data.many["zz"]')
+       '-target=module.n["k1"]', "-target=module.m.terraform_data.p")
 # `many` is a target too, or pravoc would keep many["y"] for c[0] (tests/e2e/run/run_objects_in_use.py).
 CHANGED = ("-target=terraform_data.c", "-target=terraform_data.c[1] -target=terraform_data.many",
            "-target=terraform_data.a", "-target=module.n",

@@ -238,6 +238,7 @@ class InVault(DigestCase):
         stored = []
         for word in ("Harbour", "Meadow-Stone"):
             self.fresh_directory()
+            self.vault.call("DELETE", "secret/metadata/a")
             stored.append([re.findall(r"\[write-only].*", self.read("pravo.state/resources/a.cue"))
                            for _ in self.specification_history({}, word)])
         self.assertTrue(all(stored[0]))

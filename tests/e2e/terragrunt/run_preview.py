@@ -4,6 +4,7 @@
 """`plan DIR/...` and `drift DIR/...` through the real Terragrunt."""
 import unittest
 
+from harness import PRAVOC, peers
 from ports import reserved_port
 from project_case import block
 from units import RunnableUnits, dependency, hook, unit
@@ -46,6 +47,19 @@ class Preview(RunnableUnits):
         text = self.says("plan -markdown -detailed-exitcode -since=HEAD ./...", code=2)
         for line in r'cidr += "one" -> "two"', r'id += ".*" -> \(known after', r'sum += ".*" -> \(known after':
             self.assertRegex(text[text.rindex("terraform_data.app"):], line)
+
+    def test_a_unit_stops_before_it_loses_a_password(self):
+        self.start({"modules/app/main.tf": 'variable "a" {}\nresource "random_password" "p" { length = var.a }\n',
+                    "live/app/terragrunt.hcl": unit("app", "{ a = 20 }")})
+        self.environment["PRAVO_OWN_PROVIDERS"] = "all"
+        self.apply_all()
+        self.edit("live/app/terragrunt.hcl", "20", "24")
+        option = "-allow-destroy=random_password.p"
+        self.says("plan ./...", "[data-destroyed]", option, code=1)
+        self.says(f"plan {option} ./...", "1 to destroy")
+        command = f"run --all --non-interactive --tf-path {PRAVOC} -- apply"
+        self.says(command, "[data-destroyed]", program=peers.program("terragrunt"), code=1)
+        self.says(f"{command} {option}", "1 destroyed", program=peers.program("terragrunt"))
 
     def test_an_unselected_dependency_gives_its_stored_outputs(self):
         self.pair("dependency.network.outputs.id")

@@ -24,6 +24,7 @@ struct PlanBasis {
   std::string timestamp;                         // of `plantimestamp()`
   bool is_strict = false;
   ApprovedReads reads{};
+  std::vector<std::string> allowed_destroys{};  // the arguments of `-allow-destroy`
 };
 
 // Without the reads. Requires a plan whose secrets were traced.

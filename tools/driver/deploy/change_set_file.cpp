@@ -102,6 +102,7 @@ void members_of(PlanBasis& one, auto member) {
   member("signs", one.reads.signs);
   member("timestamp", one.timestamp);
   member("strict", one.is_strict);
+  member("allow_destroy", one.allowed_destroys);
 }
 
 void members_of(RootPreview& one, auto member) {

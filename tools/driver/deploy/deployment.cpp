@@ -34,8 +34,9 @@ class RootDeployer : public RunListener {
   RootDeployer(const RootPreview& approved, RunRequest request, RootRuns& runs, RootDeployment& out)
       : approved_(approved), request_(std::move(request)), runs_(runs), out_(out) {
     if (approved.basis.is_strict) request_.strict = true;
-    // The plan has asked for `-allow-destroy`, and nothing else may be destroyed.
-    request_.protect_data = false;
+    // `pravoc.hcl` has had its say in the plan.
+    request_.protect_data = request_.protect_data.value_or(false);
+    std::ranges::copy(approved.basis.allowed_destroys, std::back_inserter(request_.allowed_destroys));
   }
 
   // Without a lock or a provider's request. Waiting if nothing stands in the way.
@@ -135,7 +136,7 @@ class RootDeployer : public RunListener {
   }
 
   bool plan_again(Run& run, runtime::State state, RunListener& progress) {
-    std::optional<runtime::PlanOptions> options = plan_options(request_, run.addresses(), run.diags);
+    std::optional<runtime::PlanOptions> options = options_among_roots(request_, run.addresses(), run.diags);
     if (!options) return false;
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->timestamp = approved_.basis.timestamp;

@@ -54,6 +54,7 @@ class DriftReader : public RunListener {
     const DriftContext context{*state, rules, out_.managed, std::move(exclusions), directory, has_own_files};
     ListedMembers listed(context);
     options->listing = &listed;
+    options->policy.stops_losses = false;
     const PreflightSettings& name_rules = *run->context().preflight;
     run->use_rules(rules.settings());
     runtime::PlanResult result = run->plan(*options, state->clone());
@@ -188,8 +189,9 @@ std::vector<RootDrift> find_drift(const std::vector<affected::AffectedRoot>& roo
     }
   });
   // Two roots that manage one object are each other's drift.
-  const std::vector<Diagnostics> found = runtime::judge_roots(objects);
-  for (size_t i = 0; i < roots.size(); ++i) runs.report(roots[i], Compilation(), found[i]);
+  std::vector<std::vector<runtime::Hazard>> found = runtime::find_hazards_between(objects);
+  for (size_t i = 0; i < roots.size(); ++i)
+    runs.report(roots[i], Compilation(), runtime::judge_hazards(found[i], objects[i].policy));
   judge_gained_members(out, settings, host.environment);
   return out;
 }

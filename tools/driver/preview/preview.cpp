@@ -15,7 +15,9 @@
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
+#include "runtime/exec/guards/guards.h"
 #include "runtime/exec/guards/other_roots.h"
+#include "runtime/show/losses.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/preview/base_protection.h"
@@ -74,6 +76,16 @@ std::string_view advice_to_unit(const Diagnostic& d) {
   return "";
 }
 
+// They are reported only if the branch turns out to be behind, when the plan is gone.
+std::vector<runtime::Hazard> published_destroys(const runtime::Plan& plan) {
+  std::vector<runtime::Hazard> out =
+      runtime::hazards_of_destroys(plan, Diagnostic(diag::BranchBehind.kind, {}), runtime::Hazard::Sign::Objection);
+  for (runtime::Hazard& hazard : out)
+    for (std::string* text : {&hazard.address, &hazard.confirmations.front()})
+      *text = runtime::without_keys(*text, plan.review.redactions.keys);
+  return out;
+}
+
 void add_sorted(std::vector<std::string>& list, const std::string& text) {
   if (std::ranges::count(list, text) == 0) list.insert(std::ranges::lower_bound(list, text), text);
 }
@@ -122,7 +134,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   std::optional<RootQueue::Result> plan(const RunRequest& request, BaseRevision& base) {
     const std::unique_ptr<Run> run = unit_ ? unit_->open(request) : runs_.open(root_, request, *this);
     std::optional<runtime::PlanOptions> options =
-        run ? plan_options(request, run->addresses(), run->diags) : std::nullopt;
+        run ? options_among_roots(request, run->addresses(), run->diags) : std::nullopt;
     if (!options || (!request.out.empty() && !accepts_plain_text(*run))) return std::nullopt;
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->upstream = this;
@@ -137,36 +149,34 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     if (!plan_) return std::nullopt;
     runtime::Plan& plan = *plan_;
     // A plan that has failed, as for a name that is taken, still tells what its root wants.
-    if (!is_early_ && parse_selection(run->allowed_destroys(), run->addresses(), options->allowed_destroys, run->diags))
+    if (!is_early_) {
       objects_ =
           runtime::list_root_objects({plan, run->context(), *options, run->providers(), {}, run->diags}, root_.label());
+      objects_.destroys = published_destroys(plan);
+    }
     if (!planned.ok || !accepts_new_state(*run, plan) || !run->satisfies_policies(plan)) {
       // What a policy or `prevent_destroy` refuses is among these.
       plan.errored = true;
       if (!is_early_) out_.review = review_plan({plan, runtime::View::Review}, run->schemas());
-      return std::nullopt;
+      if (!plan.review.is_refused()) return std::nullopt;
+      // A refused plan is whole, and the plans of its readers show what else a confirmation would lose.
+      out_.counts = runtime::count_changes(plan);
+      return result_for_readers(*run, plan);
     }
     for (const std::string& name : run->policy_names())
       run->host().notice(fmt::format("Policy {} is satisfied{}.", runtime::visible_line(name),
                                      plan.deferrals.empty() ? "" : " by what is not deferred"));
-    RootQueue::Result result{
-        {root_.label(), run->compilation().is_specification(), outputs_after(plan), plan.secret_flow->secrets},
-        plan.prior.lineage,
-        out_.unresolved.empty()};
+    RootQueue::Result result = result_for_readers(*run, plan);
     out_.status = plan.applyable() || !plan.deferrals.empty() ? PreviewStatus::Changes
                   : result.is_certain                         ? PreviewStatus::Unchanged
                                                               : PreviewStatus::Unresolved;
     out_.counts = runtime::count_changes(plan);
-    out_.basis.is_strict = plan.review.is_strict;
-    result.planned.earlier = earlier_;
-    std::ranges::copy_if(plan.changes, std::back_inserter(result.planned.changes), [](const auto& change) {
-      return change.action != runtime::Action::NoOp && change.action != runtime::Action::Read;
-    });
     std::optional<ReadApproval> reads;
     if (!id_.empty()) {
       reads.emplace(*run, plan, earlier_changes(), id_, state_key);
       out_.earlier = root_.earlier;
       out_.basis = basis_of(*run, plan, id_);
+      out_.basis.allowed_destroys = request.allowed_destroys;
       out_.approved = approve_changes({plan, runtime::View::Review}, run->schemas(), Outliner(id_));
     }
     out_.review = review_plan({plan, runtime::View::Review}, run->schemas());
@@ -180,6 +190,18 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     }
     if (plan.outdated_protections > 0) add_outdated_protections(*run, plan);
     return run->close() ? std::optional(std::move(result)) : std::nullopt;
+  }
+
+  RootQueue::Result result_for_readers(const Run& run, const runtime::Plan& plan) const {
+    RootQueue::Result result{
+        {root_.label(), run.compilation().is_specification(), outputs_after(plan), plan.secret_flow->secrets},
+        plan.prior.lineage,
+        out_.unresolved.empty()};
+    result.planned.earlier = earlier_;
+    std::ranges::copy_if(plan.changes, std::back_inserter(result.planned.changes), [](const auto& change) {
+      return change.action != runtime::Action::NoOp && change.action != runtime::Action::Read;
+    });
+    return result;
   }
 
   // Pipelines skip the apply of an unchanged root. A mere preview may belong to a team that applies with Terraform,
@@ -213,9 +235,9 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       found.emit({}, diag::StateRenamed);
     else
       found.emit({}, diag::RootRenamed, printable(root_.renamed_from));
-    if (plan.review.is_strict) found.set_severity(Severity::Error);
-    run.diags.append(std::move(found));
-    return !plan.review.is_strict;
+    runtime::Hazard hazard{found.all().front()};
+    run.diags.append(runtime::judge_hazards({&hazard, 1}, plan.policy));
+    return hazard.decision != runtime::Hazard::Decision::Refuse;
   }
 
   std::vector<const runtime::InstanceChange*> earlier_changes() const override {
@@ -275,10 +297,10 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         added.help(std::string(advice));
       else if (const std::string_view other = advice_to_unit(d); unit_ && !other.empty())
         added.help(std::string(other));
-      else if (diag::reports_loss(diagnostic_id(d.kind)) && d.kind != diag::ModuleKeyChanged.kind)
-        added.help(d.help +
-                   "; with several roots, list that address in `allow_destroy` of the `plan` block in the root's "
-                   "`pravoc.hcl` instead");
+      else if (has_unknown_inputs_ && d.kind == diag::DataDestroyed.kind)
+        added.note({},
+                   "an output of another root is known only after its apply, and may keep its value; if that "
+                   "forces this, apply that root first");
     }
     add_findings(compilation, diags, findings_);
     runs_.report(root_, compilation, diags);
@@ -339,34 +361,38 @@ void leave_out_units(const affected::RootQuery& query, affected::AffectedRoots& 
 }
 
 // The state has the objects of commits that the checkout lacks, and a plan takes them for removed.
-void add_outdated_roots(const affected::RootQuery& query, const Preview& preview, std::vector<Diagnostics>& found) {
-  const auto destroys = [](const RootPreview& root) { return root.counts.destroy > 0; };
-  if (query.since.empty() || std::ranges::none_of(preview.roots, destroys)) return;
+void add_outdated_roots(const affected::RootQuery& query, const Preview& preview,
+                        std::span<const runtime::RootObjects> objects,
+                        std::vector<std::vector<runtime::Hazard>>& found) {
+  if (query.since.empty() || std::ranges::all_of(objects, [](const auto& root) { return root.destroys.empty(); }))
+    return;
   const affected::AffectedRoots behind =
       find_runnable_roots({query.arguments, {query.since.front()}, query.environment, {}, true});
-  for (size_t i = 0; i < preview.roots.size(); ++i) {
-    const RootPreview& root = preview.roots[i];
-    if (!destroys(root) || std::ranges::count(behind.roots, root.label(), &affected::AffectedRoot::label) == 0)
-      continue;
-    Diagnostics warning;
-    warning.emit({}, diag::BranchBehind, printable(query.since.front()));
-    if (root.basis.is_strict) warning.set_severity(Severity::Error);
-    found[i].append(std::move(warning));
-  }
+  Diagnostics warning;
+  warning.emit({}, diag::BranchBehind, printable(query.since.front()));
+  for (size_t i = 0; i < preview.roots.size(); ++i)
+    if (std::ranges::count(behind.roots, preview.roots[i].label(), &affected::AffectedRoot::label) > 0)
+      for (const runtime::Hazard& destroy : objects[i].destroys)
+        found[i].emplace_back(destroy).finding = warning.all().front();
 }
 
 void judge_together(const affected::RootQuery& query, std::span<const runtime::RootObjects> objects, RootRuns& runs,
                     Preview& preview) {
   const Compilation no_sources;
-  std::vector<Diagnostics> found = runtime::judge_roots(objects);
-  add_outdated_roots(query, preview, found);
-  for (size_t i = 0; i < found.size(); ++i) {
+  std::vector<std::vector<runtime::Hazard>> hazards = runtime::find_hazards_between(objects);
+  add_outdated_roots(query, preview, objects, hazards);
+  for (size_t i = 0; i < hazards.size(); ++i) {
+    const Diagnostics found = runtime::judge_hazards(hazards[i], objects[i].policy);
     std::vector<runtime::PlanFinding> findings;
-    for (const Diagnostic& d : found[i].all())
+    for (const Diagnostic& d : found.all())
       findings.push_back({std::string(diagnostic_id(d.kind)), d.message, d.severity, "", d.address, d.help});
-    add_root_findings(preview.roots[i], findings);
-    if (found[i].has_errors()) preview.roots[i].status = PreviewStatus::Failed;
-    runs.report(preview.listing.roots[i], no_sources, found[i]);
+    RootPreview& root = preview.roots[i];
+    add_root_findings(root, findings);
+    if (found.has_errors() && root.has_plan()) {
+      root.status = PreviewStatus::Failed;
+      root.review.summary = runtime::kPlanRefused;
+    }
+    runs.report(preview.listing.roots[i], no_sources, found);
     if (preview.roots[i].keeps_state) std::erase(preview.listing.deleted, preview.listing.roots[i].renamed_from);
   }
 }

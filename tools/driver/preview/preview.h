@@ -35,7 +35,7 @@ struct RootPreview {
   runtime::PlanCounts counts;
   Review review;
   bool keeps_state = false;  // its directory was renamed, and it has a state
-  // These are set only in a change set, apart from `basis.is_strict`.
+  // These are set only in a change set.
   std::vector<std::string> earlier;  // as in AffectedRoot
   PlanBasis basis;
   std::vector<ApprovedChange> approved;

@@ -21,6 +21,7 @@
 #include "runtime/show/drift.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/likely_moves.h"
+#include "runtime/show/losses.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
 
@@ -247,7 +248,10 @@ Review review_plan(const runtime::PublishedPlan& published, runtime::RegistrySch
   review.root = runtime::visible_line(with_environment(plan.review.root, plan.environment));
   review.failed = plan.errored;
   review.partial = plan.partial() && !plan.is_invoke();
-  review.summary = plan.errored ? "Planning failed." : runtime::plan_summary(plan);
+  review.summary = plan.review.is_refused() ? std::string(runtime::kPlanRefused)
+                   : plan.errored           ? "Planning failed."
+                                            : runtime::plan_summary(plan);
+  review.moves = published.without_keys(runtime::render_likely_moves(plan));
   if (const std::string moves = runtime::moves_summary(plan); !moves.empty() && !plan.errored)
     review.summary += ' ' + moves;
   review.workspace = runtime::visible_line(plan.workspace);

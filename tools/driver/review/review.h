@@ -84,6 +84,7 @@ struct Review {
   std::vector<ReviewChange> changes;    // by kind, then address
   runtime::PreflightResults preflight;  // findings first
   std::vector<ReviewStoredSecret> stored;
+  std::string moves;  // the proposed ones, as lines of text
 
   // From add_review_sources().
   std::vector<ReviewNode> nodes;

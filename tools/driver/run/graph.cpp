@@ -38,8 +38,9 @@ std::optional<runtime::Plan> plan_for_graph(const GraphRequest& options, const S
   request.destroy = options.kind == GraphKind::Destroy;
   request.refresh_only = options.kind == GraphKind::RefreshOnlyPlan;
   request.refresh = false;  // drift does not change the order
-  const std::optional<runtime::PlanOptions> how = plan_options(request, *context.program.addresses, diags);
+  std::optional<runtime::PlanOptions> how = plan_options(request, *context.program.addresses, diags);
   if (!state || !how) return std::nullopt;
+  how->policy.stops_losses = false;
   runtime::PlanResult result = runtime::make_plan(context, providers, *how, std::move(*state), diags);
   return result.plan && result.ok ? std::optional(std::move(*result.plan)) : std::nullopt;
 }

@@ -232,6 +232,7 @@ Result<Value> plan_document(const runtime::Plan& plan, const runtime::PlanSource
                                   "errored",
                                   "checks",
                                   "preflight",
+                                  "safeguards",
                                   "relevant_attributes",
                                   "resource_changes",
                                   "resource_drift",

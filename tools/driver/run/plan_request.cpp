@@ -4,6 +4,7 @@
 
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/cue_addresses.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/state/address_help.h"
 
@@ -47,7 +48,7 @@ std::optional<runtime::PlanOptions> plan_options(const PlanRequest& request, con
     options.kind = runtime::InvokePlan();
     options.targets.push_back(std::move(*action));
   }
-  if (!parse_selection(request.allowed_destroys, syntax, options.allowed_destroys, diags) ||
+  if (!parse_selection(request.allowed_destroys, syntax, options.policy.allowed, diags) ||
       !parse_selection(request.targets, syntax, options.targets, diags) ||
       !parse_selection(request.excludes, syntax, options.excludes, diags))
     return std::nullopt;
@@ -79,6 +80,15 @@ std::optional<runtime::PlanOptions> import_options(const std::string& address, c
   options.kind = runtime::ImportPlan{*instance, id};
   if (!parse_selection({instance->to_string()}, syntax, options.targets, diags)) return std::nullopt;
   return options;
+}
+
+std::optional<runtime::PlanOptions> options_among_roots(PlanRequest request, const AddressSyntax& syntax,
+                                                        Diagnostics& diags) {
+  const AddressSyntax& other = is_cue(syntax) ? terraform_addresses() : cue_addresses();
+  std::erase_if(request.allowed_destroys, [&](const std::string& text) {
+    return !TargetAddress::parse(text, syntax) && TargetAddress::parse(text, other);
+  });
+  return plan_options(request, syntax, diags);
 }
 
 bool parse_selection(const std::vector<std::string>& texts, const AddressSyntax& syntax,

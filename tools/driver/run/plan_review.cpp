@@ -92,8 +92,7 @@ void add_findings(const Compilation& compilation, const Diagnostics& published,
     const std::string place = d.range.valid() ? fmt::format("{}:{}", sources.name(d.range.file),
                                                             sources.position(d.range.file, d.range.begin).line)
                                               : "";
-    out.push_back({std::string(diagnostic_id(d.kind)), d.message, d.severity, place, d.address,
-                   d.severity == Severity::Error || diag::reports_loss(diagnostic_id(d.kind)) ? d.help : ""});
+    out.push_back({std::string(diagnostic_id(d.kind)), d.message, d.severity, place, d.address, d.help});
   }
   std::stable_partition(out.begin(), out.end(),
                         [](const auto& one) { return one.id == diagnostic_id(diag::ProtectedDestroy.kind); });

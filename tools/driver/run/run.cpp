@@ -69,13 +69,6 @@ std::string local_state_of(const std::optional<StatePlace>& place, const std::st
   return std::filesystem::path(workspace_state_path(place->local, workspace)).lexically_normal();
 }
 
-bool destroys_without_allowance(const runtime::Plan& plan, const runtime::PlanOptions& options) {
-  return std::ranges::any_of(plan.changes, [&](const runtime::InstanceChange& change) {
-    return change.address.resource.mode == ResourceMode::Managed && runtime::is_destroy(change.action) &&
-           !options.allows_destroy(change.address);
-  });
-}
-
 // Terraform shows these words to whoever waits for the lock.
 std::string_view lock_operation(RunOperation operation) {
   switch (operation) {
@@ -400,6 +393,20 @@ void Run::annotate_for_specification(runtime::Plan& plan) {
   if (!plan.drift.empty()) plan.relevant = specification_relevance(context_->program, plan);
 }
 
+// The command's options take precedence over `pravoc.hcl`. False after an error.
+bool Run::complete_policy(runtime::PlanOptions& options) {
+  runtime::DestroyPolicy& policy = options.policy;
+  policy.data_types = plan_settings_.data_types;
+  // `recover` and `why` help to resolve the findings.
+  if (options.survey != nullptr || !options.explained_output.empty() || options.generate_config) {
+    policy.stops_losses = false;
+  } else {
+    policy.is_strict = settings_.strict.value_or(plan_settings_.strict.value_or(false));
+    policy.protects_data = settings_.protect_data.value_or(plan_settings_.protect_data.value_or(false));
+  }
+  return parse_selection(plan_settings_.allowed_destroys, addresses(), policy.allowed, diags);
+}
+
 runtime::PlanResult Run::plan(runtime::PlanOptions options) {
   std::optional<runtime::State> prior = read_state();
   return prior ? plan(std::move(options), std::move(*prior)) : runtime::PlanResult();
@@ -413,12 +420,8 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   runtime::UnevaluatedCode unevaluated(*context_, *providers_, files);
   if (compilation_->is_terraform() && rules_of(options.kind).validates && !unevaluated.passes_guards(options, diags))
     return {};
-  if (!parse_selection(plan_settings_.allowed_destroys, addresses(), options.allowed_destroys, diags)) return {};
-  // `recover` and `why` help to resolve the findings.
-  const bool may_refuse = options.survey == nullptr && options.explained_output.empty() && !options.generate_config;
-  options.is_strict = may_refuse && settings_.strict.value_or(plan_settings_.strict.value_or(false));
-  options.protects_data = may_refuse && settings_.protect_data.value_or(plan_settings_.protect_data.value_or(false));
-  options.data_types = plan_settings_.data_types;
+  if (!complete_policy(options)) return {};
+  options.dropped_tag = tags_.dropped;
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
   if ((options.traces_secrets || options.records_secrets) && !context_->secret_sources)
@@ -431,6 +434,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
       record_relevant_drift(*result.plan, host_.environment, *providers_);
     result.plan->environment = environment_;
     result.plan->review.root = name_of_root(host_.environment);
+    if (place_ && settings_.state_path.empty()) judge_shared_state(*place_, workspace_, *result.plan, diags);
     add_redactions(*result.plan, options, *providers_);
     runtime::hide_unmarked_secrets(*result.plan, diags);
     result.plan->backend_digest = backend_digest();
@@ -438,8 +442,6 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     result.plan->backend_is_complete = place_ && place_->is_complete;
     if (place_ && options.is<runtime::ChangesPlan>() && count_changes(*result.plan).destroy > 0)
       warn_of_unused_hosted_variables(*place_, workspace_, *compilation_, diags);
-    if (place_ && settings_.state_path.empty() && destroys_without_allowance(*result.plan, options))
-      warn_of_shared_state(*place_, workspace_, options.is_strict, diags);
     if (options.survey == nullptr) warn_of_unconfirmed(unconfirmed_, *result.plan, *state_, diags);
   }
   if (result.plan && result.ok && options.is<runtime::ImportPlan>()) result.ok = is_safe(*result.plan);

@@ -97,7 +97,6 @@ class Run {
   // Whether a read has found the changes of a killed apply.
   bool is_recovered() const { return is_recovered_; }
   std::span<const runtime::ImportCandidate> unconfirmed() const { return unconfirmed_; }
-  const std::vector<std::string>& allowed_destroys() const { return plan_settings_.allowed_destroys; }
   const std::vector<std::string>& tags() const { return settings_.tags; }
   bool has_unconfirmed() const { return !unconfirmed_.empty(); }
   // Whether the last read has warned of other tags than those of the last apply.
@@ -135,6 +134,7 @@ class Run {
   bool lock();
   void keep_errors(const Diagnostics& reported);
   void record_local_backend();
+  bool complete_policy(runtime::PlanOptions& options);
   // Checks that the plan fits this configuration, state and policies, and takes its variables.
   bool accept_saved_plan(const SavedPlan& saved);
   bool writes_state() const {

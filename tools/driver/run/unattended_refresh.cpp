@@ -26,6 +26,7 @@ bool restrict_unattended_refresh(Run& run, runtime::Plan& plan) {
   // Drift that an apply would repair must still be recorded, so the planned values decide.
   runtime::PlanOptions options;
   options.refresh = false;
+  options.policy.stops_losses = false;
   options.targets = plan.targets;
   options.excludes = plan.excludes;
   Diagnostics diags;

@@ -11,14 +11,13 @@
 #include "ir/base/side_by_side.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
-#include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
 #include "ir/program/language_traits.h"
 #include "runtime/exec/apply/upstream_check.h"
 #include "runtime/plan/plan_file.h"
-#include "runtime/show/change_text.h"
+#include "runtime/show/losses.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/log.h"
@@ -123,6 +122,8 @@ std::unique_ptr<runtime::Plan> plan_as_requested(Run& run, const RunRequest& req
   if (options) options->traces_secrets = !request.out.empty();
   // `refresh` stores outputs.
   if (options) options->records_secrets = request.refresh_only;
+  // That option is the way out of a refused rename.
+  if (options) options->policy.stops_losses = request.generate_moves.empty();
   return options ? plan_with_options(run, request, *options) : nullptr;
 }
 
@@ -229,20 +230,30 @@ bool apply_and_report(Run& run, const RunRequest& request, const runtime::Plan& 
   return result.ok && !result.interrupted;
 }
 
-bool has_unconfirmed_data_destroy(const runtime::Plan& plan) {
-  return std::ranges::any_of(plan.review.data_destroys,
-                             [&](const auto& entry) { return !plan.review.allowed_destroys.contains(entry.first); });
+// The plan was judged when it was made, and `-protect-data` may ask for more.
+bool has_unconfirmed_loss(const runtime::Plan& plan) {
+  return std::ranges::any_of(plan.review.hazards, [](const runtime::Hazard& hazard) {
+    return decide(hazard, {.stops_losses = false, .protects_data = true}) == runtime::Hazard::Decision::Refuse;
+  });
 }
 
-void repeat_losses(Run& run, const runtime::Plan& plan) {
+void repeat_hazards(Run& run, const runtime::Plan& plan) {
+  RunListener& listener = run.host().listener;
+  const runtime::PublishedPlan published(plan, runtime::View::Review);
+  const auto shown = [&](const std::string& text) { return printable(published.without_keys(text)); };
+  for (const std::string& address : runtime::protected_destroys(plan))
+    listener.warning(fmt::format("this plan destroys `{}`, which had `prevent_destroy`", shown(address)));
+  for (const std::string& line : runtime::data_destroy_lines(plan))
+    listener.warning("this plan destroys data or keys: " + shown(line));
   Diagnostics diags;
-  for (const runtime::PlanFinding& finding : plan.review.findings)
-    if (const auto kind = diag::kind_of_loss(finding.id); kind && *kind != diag::ProtectedDestroy.kind) {
-      Diagnostic loss(*kind, {});
-      loss.message = printable(finding.message);
-      diags.add(std::move(loss)).address(printable(finding.address));
-    }
-  if (!diags.empty()) run.host().listener.report(run.compilation(), diags);
+  for (const runtime::Hazard& hazard : plan.review.hazards) {
+    if (!hazard.is_reported()) continue;
+    Diagnostic warning(hazard.finding.kind, {});
+    warning.severity = Severity::Warning;
+    warning.message = shown(hazard.finding.message);
+    diags.add(std::move(warning)).address(shown(hazard.finding.address));
+  }
+  if (!diags.empty()) listener.report(run.compilation(), diags);
 }
 
 // Without the option, a saved plan is applied as it was approved, as in Terraform.
@@ -362,7 +373,7 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
       run.diags.emit({}, diag::OptionNotPlanned, printable(request.plan_file), printable(option));
       return false;
     }
-    if (request.protect_data == true && has_unconfirmed_data_destroy(plan)) {
+    if (request.protect_data == true && has_unconfirmed_loss(plan)) {
       run.diags.emit({}, diag::OptionNotPlanned, printable(request.plan_file), "-protect-data");
       return false;
     }
@@ -372,11 +383,7 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
       if (result.status == runtime::PreflightStatus::Warned)
         host.listener.warning(
             printable(fmt::format("pre-flight finding of the plan for `{}`: {}", result.address, result.message)));
-    for (const std::string& address : plan.review.protected_destroys)
-      host.listener.warning(fmt::format("this plan destroys `{}`, which had `prevent_destroy`", printable(address)));
-    for (const std::string& line : runtime::data_destroy_lines(plan))
-      host.listener.warning("this plan destroys data or keys: " + printable(line));
-    repeat_losses(run, plan);
+    repeat_hazards(run, plan);
     tell_policies(run);
     host.listener.applying(plan);
     return apply_and_report(run, request, plan);

@@ -90,6 +90,7 @@ TagComparison compare_tags(const Compilation& compilation, std::string_view work
     const bool same =
         now != nullptr && tag.before != nullptr && has_tag_value(*tag.before, tag.given->value.value_or(""));
     if (same || !out.has_precedent) continue;
+    if (now == nullptr && given) out.dropped = key.first;
     if (out.changed.empty() || out.changed.back() != key.first) out.changed.emplace_back(key.first);
     out.description.append(out.description.empty() ? "" : "; ").append(describe_tag_change(key.first, tag.before, now));
   }

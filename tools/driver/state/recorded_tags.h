@@ -17,6 +17,7 @@ struct TagComparison {
   bool has_precedent = false;                               // the state has tags, and something that they made
   std::vector<std::string> changed;                         // names, sorted
   std::string description;                                  // of the changes; it has no value that may be a secret
+  std::string dropped;                                      // the name of one that only the state has
 };
 
 // The value of `workspace_tag`, which may be empty, is the name of a workspace and thus no secret.

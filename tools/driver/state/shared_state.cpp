@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/repository.h"
+#include "runtime/exec/guards/guards.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/repository/other_writers.h"
@@ -47,7 +48,9 @@ bool has_state_of_its_own(const StatePlace& place, const std::string& workspace,
   return false;
 }
 
-void warn_of_shared_state(const StatePlace& place, const std::string& workspace, bool is_strict, Diagnostics& diags) {
+void judge_shared_state(const StatePlace& place, const std::string& workspace, runtime::Plan& plan,
+                        Diagnostics& diags) {
+  if (runtime::count_changes(plan).destroy == 0) return;
   const std::optional<repository::OtherWriter> other = other_writer_of(
       place, selected_environment(place.environment).value_or(RootEnvironment()), workspace, /*only_declared=*/false);
   if (!other) return;
@@ -58,8 +61,11 @@ void warn_of_shared_state(const StatePlace& place, const std::string& workspace,
     condition = fmt::format(" in the workspace `{}`", workspace);
   Diagnostics found;
   found.emit({}, diag::SharedState, printable(other->label), condition);
-  if (is_strict && other->evidence >= WriterEvidence::SameEnvironment) found.set_severity(Severity::Error);
-  diags.append(std::move(found));
+  using enum runtime::Hazard::Sign;
+  std::vector<runtime::Hazard> hazards = runtime::hazards_of_destroys(
+      plan, found.all().front(), other->evidence >= WriterEvidence::SameEnvironment ? Objection : Doubt);
+  diags.append(runtime::judge_hazards(hazards, plan.policy));
+  std::ranges::move(hazards, std::back_inserter(plan.review.hazards));
 }
 
 }  // namespace pravo::driver

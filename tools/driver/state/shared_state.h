@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "runtime/plan/plan.h"
 #include "tools/driver/state/state_place.h"
 
 namespace pravo::driver {
@@ -10,8 +11,7 @@ namespace pravo::driver {
 // False, after an error, if `pravoc.hcl` declares this root and another one with its state.
 bool has_state_of_its_own(const StatePlace& place, const std::string& workspace, Diagnostics& diags);
 
-// For a plan that destroys an object: warns of any other root that has its state, or may have it. With `is_strict`, the
-// first is an error.
-void warn_of_shared_state(const StatePlace& place, const std::string& workspace, bool is_strict, Diagnostics& diags);
+// If the plan destroys an object, adds the hazards of another root that has its state, or may have it.
+void judge_shared_state(const StatePlace& place, const std::string& workspace, runtime::Plan& plan, Diagnostics& diags);
 
 }  // namespace pravo::driver

@@ -3,6 +3,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/show/losses.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/deploy/change_set_file.h"
@@ -60,6 +61,8 @@ std::optional<driver::Preview> read_change_set(const RunOptions& options, Sessio
                    fmt::format("the change set cannot be applied: `{}` {}", printable(root.label()), why));
       return std::nullopt;
     };
+    if (root.review.summary == runtime::kPlanRefused)
+      return refuse(diag::PlanIncomplete.kind, "was refused; `pravoc show` tells why");
     if (!root.has_plan()) return refuse(diag::PlanIncomplete.kind, "has no plan; correct its errors, and plan again");
     if (!environment.empty() && !root.environment.empty() && root.environment != environment)
       return refuse(diag::EnvironmentConflict.kind, "is not in the selected environment; plan again with that one");
@@ -88,7 +91,10 @@ std::optional<driver::Preview> preview_and_ask(const RunOptions& options, Sessio
                  "-input=false disables prompts; use -auto-approve or apply a change set");
     return std::nullopt;
   }
-  const auto ask = [&] { session.out().write("Apply these changes to all roots? Type `yes` to confirm: "); };
+  const auto ask = [&] {
+    session.out().write(preview_destroys(*out, session.out().color()) +
+                        "Apply these changes to all roots? Type `yes` to confirm: ");
+  };
   const bool is_approved = read_answer(ask, /*hidden=*/false) == "yes";
   session.out().write(is_approved ? "\n" : "Nothing was changed.\n");
   return is_approved ? std::move(out) : std::nullopt;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "runtime/show/losses.h"
 #include "tools/pravoc/options/environment_option.h"
 #include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/host.h"
@@ -39,10 +40,11 @@ bool ask_for_approval(Session& session, const runtime::Plan& plan) {
   if (!plan.environment.empty()) where = fmt::format(" in environment \"{}\"", printable(plan.environment));
   auto ask = [&] {
     // Outputs and warnings may have pushed the plan's own counts off the screen. Tools look for one line with "Plan:".
+    const std::string destroys = runtime::destroy_reminder({plan, runtime::View::Text}, session.out().color());
     if (const runtime::PlanCounts counts = runtime::count_changes(plan);
         counts.add + counts.change + counts.destroy > 0)
-      session.out().write(
-          fmt::format("\nChanges: {} to add, {} to change, {} to destroy.", counts.add, counts.change, counts.destroy));
+      session.out().write(fmt::format("\n{}Changes: {} to add, {} to change, {} to destroy.", destroys, counts.add,
+                                      counts.change, counts.destroy));
     // Wrappers wait for Terraform's prompt.
     if (stands_in_for() != Dialect::NotChosen)
       return session.out().write(

@@ -75,7 +75,9 @@ void show_plan_with_warnings(const runtime::Plan& plan, const runtime::RenderOpt
   show_plan(plan, render, session);
   for (const runtime::PlanFinding& finding : plan.review.findings)
     if (finding.id != of_tags) session.err().write("\n" + text(finding));
-  if (plan.errored)
+  if (plan.review.is_refused())
+    session.err().write("\nwarning: this plan is refused; it cannot be applied\n");
+  else if (plan.errored)
     session.err().write("\nwarning: this plan is incomplete because planning failed; it cannot be applied\n");
   else if (plan.is_limited() && !plan.is_invoke())
     session.err().write("\nwarning: this plan is incomplete because -target or -exclude limits it\n");

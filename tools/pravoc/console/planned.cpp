@@ -33,7 +33,9 @@ std::unique_ptr<runtime::Plan> plan_for_console(const driver::RunSettings& setti
       settings, host,
       {.operation = driver::RunOperation::Plan, .needs_files = false, .shows_progress = false, .inputs = &inputs});
   if (!run) return nullptr;
-  runtime::PlanResult result = run->plan({});
+  runtime::PlanOptions options;
+  options.policy.stops_losses = false;
+  runtime::PlanResult result = run->plan(options);
   if (!result.plan || result.interrupted) return nullptr;
   if (!run->close()) ui.warning("the plan is incomplete, so some results may be unknown or out of date");
   return std::move(result.plan);

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "runtime/show/change_text.h"
+#include "runtime/show/losses.h"
 #include "runtime/support/json_members.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
@@ -62,7 +62,7 @@ std::string root_headline(const RootPreview& root) {
     case RootPreview::Status::Failed:
       break;
   }
-  return "Planning failed.";
+  return root.review.summary == runtime::kPlanRefused ? root.review.summary : "Planning failed.";
 }
 
 std::string preview_change_json(const driver::ReviewChange& change) {
@@ -102,6 +102,7 @@ std::string preview_text(const driver::Preview& preview, bool with_diffs) {
     for (const std::string& link : root.unresolved)
       out += fmt::format("  unresolved: {}\n", runtime::visible_line(link));
     for (const driver::ReviewChange& change : root.review.changes) out += change_lines(change, with_diffs);
+    if (!root.review.moves.empty()) out += '\n' + root.review.moves;
   }
   if (!preview.id.empty() && std::ranges::any_of(preview.roots, [](const RootPreview& root) {
         return root.review.count(runtime::RowKind::Defer) > 0;
@@ -114,6 +115,16 @@ std::string preview_text(const driver::Preview& preview, bool with_diffs) {
     if (const std::string note = all.withheld_note(); with_diffs && !note.empty()) out += fmt::format("\n{}\n", note);
   }
   return out + (out.empty() ? "" : "\n") + preview_summary(preview) + '\n';
+}
+
+std::string preview_destroys(const driver::Preview& preview, bool color) {
+  std::vector<std::string> losses;
+  std::vector<std::string> others;
+  for (const RootPreview& root : preview.roots)
+    for (const driver::ReviewChange& change : root.review.changes)
+      if (change.destroys())
+        (change.holds_data ? losses : others).push_back(fmt::format("{}: {}", root_label(root), change.address));
+  return runtime::destroy_reminder(losses, others, color);
 }
 
 std::string preview_json(const driver::Preview& preview) {

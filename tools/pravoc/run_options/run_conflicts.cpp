@@ -21,8 +21,7 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
 
 void refuse_options_of_one_root(const RunOptions& options) {
   const auto refuse = [](const std::string& why) { throw CLI::ValidationError(why); };
-  if (!options.generate_moves.empty() || !options.allowed_destroys.empty())
-    refuse("-allow-destroy and -generate-moves-out are for one root; name only its directory");
+  if (!options.generate_moves.empty()) refuse("-generate-moves-out is for one root; name only its directory");
   if (options.timings || !options.timings_out.empty()) refuse("-timings measures one root; name only its directory");
   if (options.json && options.markdown) refuse("-json and -markdown are mutually exclusive; use -json-into");
   if (options.destroy || options.refresh_only || options.incremental.value_or(false) || !options.replace.empty() ||

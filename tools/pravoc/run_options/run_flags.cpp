@@ -250,11 +250,11 @@ class RunFlags {
                             "Make the warnings of safeguards and of pre-flight checks errors"));
       add(kCheckOptions, ToPravoc,
           add_optional_flag(command_, "--protect-data", options_.protect_data,
-                            "Refuse to destroy an object that holds data or keys, unless the destroy is confirmed"));
+                            "Make each destroy of data or keys need -allow-destroy, even one that you ask for"));
     }
     add(kCheckOptions, ToPravoc,
         value("--allow-destroy", "ADDRESS", options_.allowed_destroys,
-              "Confirm the destroy of this object, although it was protected or a safeguard objects; may be repeated"));
+              "Confirm the destroy of this object, which a safeguard would refuse; may be repeated"));
   }
 
   CLI::App& command_;

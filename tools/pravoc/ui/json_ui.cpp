@@ -233,13 +233,13 @@ void JsonUi::changes(const runtime::Plan& plan) {
   for (const runtime::InstanceChange& change : plan.drift)
     write("info", fmt::format("{}: drift detected ({})", change.address.to_string(), word(change)), "resource_drift",
           {{"change", describe(change)}});
+  const std::set<std::string_view> lost = plan.review.lost_objects();
   for (const runtime::InstanceChange& change : plan.changes) {
     if (!change.is_news()) continue;
     Json payload = describe(change);
     if (change.reason != runtime::ActionReason::None) payload["reason"] = reason_text(change.reason);
     if (!change.cause.empty()) payload["cause"] = change.cause;
-    if (is_destroy(change.action) && plan.review.data_destroys.contains(change.address.to_string()))
-      payload["holds_data"] = true;
+    if (is_destroy(change.action) && lost.contains(change.address.to_string())) payload["holds_data"] = true;
     std::string message = fmt::format("{}: plan to {}", object_label(change.address, change.deposed), word(change));
     if (runtime::destroys_imported(change)) message += fmt::format(" (warning: {})", runtime::kDestroysImported);
     write("info", message, "planned_change", {{"change", std::move(payload)}});

@@ -13,6 +13,9 @@ class PlanDocumentUi : public TextUi {
   explicit PlanDocumentUi(Session& session) : TextUi(session), out_(session.out()) {}
 
   void planned(const runtime::Plan& plan) override { out_.write(runtime::plan_json(plan, *schemas, {})); }
+  void partly_planned(const runtime::Plan& plan) override {
+    if (plan.review.is_refused()) planned(plan);
+  }
 
   void started(const Event& /*event*/) override {}
   void completed(const Event& /*event*/) override {}
@@ -20,7 +23,6 @@ class PlanDocumentUi : public TextUi {
   void deferred(const InstanceAddress& /*address*/) override {}
   void ephemeral_progress(const InstanceAddress& /*address*/, std::string_view /*line*/) override {}
   void planning(const runtime::State& /*prior*/) override {}
-  void partly_planned(const runtime::Plan& /*plan*/) override {}
   void policy_satisfied(std::string_view /*name*/) override {}
   void saved(std::string_view /*plan_file*/) override {}
 

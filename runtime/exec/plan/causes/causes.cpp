@@ -10,8 +10,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "ir/diagnostics/guards.h"
-#include "runtime/exec/core/data_types.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/plan/causes/value_causes.h"
 #include "runtime/show/change_text.h"
@@ -28,6 +26,8 @@ std::string_view outcome_words(Action action) {
   return action == Action::Create ? "is created" : action == Action::Delete ? "is destroyed" : "is updated";
 }
 
+bool is_forced(const InstanceChange& change) { return change.reason == ActionReason::ReplaceBecauseCannotUpdate; }
+
 class Causes {
  public:
   explicit Causes(const PlanParts& parts) : with_(parts), graph_(parts.context.order->graph) {}
@@ -39,9 +39,8 @@ class Causes {
     const auto add = [&](std::string_view name) {
       if (std::ranges::find(out, name) == out.end()) out.emplace_back(name);
     };
-    const bool is_forced = change.reason == ActionReason::ReplaceBecauseCannotUpdate;
     for (const Path& path : change.replace_paths)
-      if (is_forced && !path.empty()) add(path[0].name.view());
+      if (is_forced(change) && !path.empty()) add(path[0].name.view());
     // An attribute that the provider will compute is a result of the change.
     const auto is_result = [&](const std::string& name) {
       const Value* after = change.after.is_compound() ? change.after.find(name) : nullptr;
@@ -74,17 +73,16 @@ class Causes {
                                [&](const std::string& name) { return origin_of(link(change, name)).crosses_roots; });
   }
 
-  // Empty if there are none.
-  std::string unset_variables(const InstanceChange& change) {
-    constexpr size_t kMostNamed = 3;
-    std::set<std::string> names;
+  DestroyOrigin origin(const InstanceChange& change) {
+    DestroyOrigin out;
     for (const std::string& name : attributes(change)) {
-      const std::set<std::string>& unset = origin_of(link(change, name)).unset;
-      names.insert(unset.begin(), unset.end());
+      const CauseLink& first = origin_of(link(change, name));
+      out.unset.insert(first.unset.begin(), first.unset.end());
+      out.comes_from_outside |= first.reads_outside;
     }
-    if (names.empty() || names.size() > kMostNamed) return {};
-    return fmt::format("{} {}", fmt::join(names, ", "),
-                       names.size() == 1 ? "is not set, and has its default" : "are not set, and have their defaults");
+    if (const InstanceChange* read = is_forced(change) ? deferred_read_behind(change) : nullptr)
+      out.deferred_read = read->address.to_string();
+    return out;
   }
 
   // The data source whose deferral alone forces a replacement; null if there is none.
@@ -242,10 +240,9 @@ class Causes {
     const Value* after = change.after.is_compound() ? change.after.find(attribute) : nullptr;
     if (before == nullptr || after == nullptr || (index == kNoIndex && config.instruction().kind == OpKind::Object))
       return {
-          {{range,
-            fmt::format("{} is not set, and the provider plans another value than the object has, perhaps from its own "
-                        "configuration",
-                        name)}}};
+          {{range, fmt::format("{} is not set, and the provider plans another value than the object has; the argument "
+                               "may have been deleted, or the provider's configuration changed",
+                               name)}}};
     CauseLink out = of_value({ChangedValue::Kind::Argument,
                               {{config, {{attribute}}, *before, *after}},
                               fmt::format("`{}`", attribute),
@@ -357,43 +354,29 @@ bool is_left_out(const InstanceChange& change) {
          change.reason == ActionReason::DeleteBecauseNoModule;
 }
 
-void report_deferred_read(const PlanParts& parts, const InstanceChange& change, const InstanceChange& read) {
-  const std::string address = change.address.to_string();
-  const DependencyGraph& graph = parts.context.order->graph;
-  Diagnostics found;
-  found
-      .emit(graph.info(declared_block(graph, change.address.resource)).range, diag::ReplacedByDeferredRead, address,
-            read.address.to_string())
-      .address(address)
-      .note({}, change.cause)
-      .help(fmt::format("the value may not change at all, so apply the dependency first, or narrow the `depends_on`; "
-                        "to lose the contents, pass `-allow-destroy={}`",
-                        shell_word(address)));
-  if (parts.options.is_strict) found.set_severity(Severity::Error);
-  parts.diags.append(std::move(found));
-}
-
 }  // namespace
+
+std::string unset_text(const std::set<std::string>& variables) {
+  constexpr size_t kMostNamed = 3;
+  if (variables.empty() || variables.size() > kMostNamed) return {};
+  return fmt::format(
+      "{} {}", fmt::join(variables, ", "),
+      variables.size() == 1 ? "is not set, and has its default" : "are not set, and have their defaults");
+}
 
 void explain_changes(const PlanParts& parts, Plan& plan) {
   Causes causes(parts);
   const PlanOptions& options = parts.options;
-  const bool lacks_variables =
-      parts.context.variables.size() < parts.context.program.body(ModuleId(0)).variables.size();
   for (InstanceChange& change : plan.changes) {
     // For the other reasons, the reason is the cause.
     if (change.reason == ActionReason::ReplaceBecauseCannotUpdate || change.reason == ActionReason::ReplaceByTriggers ||
         (parts.upstream.has_changes && change.action != Action::NoOp && causes.crosses_roots(change)))
       change.cause = causes.line(change);
-    const bool loses_data = change.reason == ActionReason::ReplaceBecauseCannotUpdate && is_destroy(change.action) &&
-                            holds_data(change.address.resource.type, options);
-    if (const std::string unset =
-            lacks_variables && (loses_data || is_left_out(change)) ? causes.unset_variables(change) : "";
-        !unset.empty())
-      change.cause += (change.cause.empty() ? "" : "; ") + unset;
-    if (const InstanceChange* read = loses_data ? causes.deferred_read_behind(change) : nullptr;
-        read != nullptr && !options.allows_destroy(change.address))
-      report_deferred_read(parts, change, *read);
+    if (is_destroy(change.action) &&
+        (is_forced(change) || change.reason == ActionReason::ReplaceByTriggers || is_left_out(change))) {
+      const std::string unset = unset_text((plan.origins[change.address] = causes.origin(change)).unset);
+      if (is_left_out(change) && !unset.empty()) change.cause += (change.cause.empty() ? "" : "; ") + unset;
+    }
     if (!options.explained || !options.explained->contains(change.address)) continue;
     Explanation& explanation = plan.explanations.emplace_back();
     explanation.address = change.address.to_string();

@@ -78,6 +78,7 @@ class CauseSearch {
     CauseLink out = search();
     out.crosses_roots = crosses_roots_;
     out.unset = std::move(unset_);
+    out.reads_outside = reads_outside_ || crosses_roots_;
     return out;
   }
 
@@ -143,6 +144,7 @@ class CauseSearch {
       return !visit.difference.after.is_wholly_known();
     }
     const SourceRange range = range_of(visit.step.value);
+    reads_outside_ |= function.has_value();
     if (function)
       add_input(visit, fmt::format("what `{}` reads{}", name,
                                    with_.context.locate && range.valid() ? " at " + with_.context.locate(range) : ""));
@@ -232,6 +234,7 @@ class CauseSearch {
         earlier = *decoded;
     if (!earlier || value.row >= with_.instances.group(*value.module, resource).rows.size()) {
       add_input(visit, name);
+      reads_outside_ = true;
       return false;
     }
     const Value& now = with_.instances.group(*value.module, resource).rows[value.row].value;
@@ -239,6 +242,7 @@ class CauseSearch {
       has_unchanged_dependency_ = true;
       return false;
     }
+    reads_outside_ = true;
     if (add(observed_, visit, fmt::format("the new result of `{}`", address.to_string()),
             name + " is read with another value than at the last apply"))
       observed_.back().arguments =
@@ -369,6 +373,7 @@ class CauseSearch {
   bool is_explained_ = true;  // observed sources account for all parts
   bool is_cut_ = false;
   bool crosses_roots_ = false;
+  bool reads_outside_ = false;
   std::set<std::string> unset_;
   bool has_unknown_ = false;
   bool has_unchanged_dependency_ = false;

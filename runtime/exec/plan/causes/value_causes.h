@@ -22,6 +22,7 @@ struct CauseLink {
   bool crosses_roots = false;        // a planned output of another root is among its sources
   std::string other_candidates{};    // inputs that may have changed too, although the cause is sufficient
   std::set<std::string> unset{};     // the variables among its sources that have their defaults
+  bool reads_outside = false;        // a file, a data source or another root is among them
   bool is_deferral = false;          // a planned change keeps a data source from being read
   bool is_unknown = false;           // no candidate has a name
 };

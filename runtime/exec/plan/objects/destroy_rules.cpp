@@ -65,7 +65,7 @@ bool is_undeclared(const InstanceChange& change, const PlanParts& with) {
 // A deposed object has been replaced already, and a test destroys all that it has created.
 bool can_be_protected(const InstanceChange& change, const PlanParts& with) {
   return change.deposed.empty() && (with.context.test == nullptr || !with.is_destroy()) &&
-         !(with.options.allows_destroy(change.address) && is_undeclared(change, with));
+         !(with.options.policy.confirms(change.address) && is_undeclared(change, with));
 }
 
 // Why the value cannot decide; empty if it can.
@@ -76,6 +76,12 @@ std::string_view protection_fault(const Value& value) {
   return convert(value, Type::boolean()).ok() ? "" : "is not a bool";
 }
 
+std::string retirement_help(const InstanceAddress& address) {
+  const std::string_view path = superseded_path(address.resource.name);
+  return fmt::format("{}; to destroy it, repeat the command with `-allow-destroy={}`", how_to_keep_undeclared(address),
+                     shell_word(path.empty() ? address.to_string() : std::string(path)));
+}
+
 }  // namespace
 
 void DestroyRules::report_protected(const ResourceInfo& info, const InstanceChange& change) {
@@ -84,7 +90,11 @@ void DestroyRules::report_protected(const ResourceInfo& info, const InstanceChan
   message.address(address);
   std::string why = why_it_goes(change, with_.plan.mode == PlanMode::Destroy);
   if (!why.empty()) message.note({}, std::move(why));
-  if (is_undeclared(change, with_)) message.help(retirement_help(change.address));
+  message.help(
+      is_undeclared(change, with_)
+          ? retirement_help(change.address)
+          : fmt::format("revert the change that causes it, or remove `prevent_destroy` and pass `-allow-destroy={}`",
+                        shell_word(address)));
   if (with_.options.allows_deferral && is_forced_by_unknowns(change))
     message.help(
         "an unknown value forces this, and may turn out the same; keep `prevent_destroy`, and first apply the "
@@ -203,12 +213,8 @@ Step<> DestroyRules::run_destroy_check(TaskId task, const InstanceChange& change
   return {};
 }
 
-std::string retirement_help(const InstanceAddress& address) {
-  const std::string_view path = superseded_path(address.resource.name);
-  return fmt::format(
-      "to keep the object, declare it again or {}; to destroy it, repeat the command with `-allow-destroy={}`",
-      traits_of(address.resource).words.move_advice,
-      shell_word(path.empty() ? address.to_string() : std::string(path)));
+std::string how_to_keep_undeclared(const InstanceAddress& address) {
+  return fmt::format("to keep the object, declare it again or {}", traits_of(address.resource).words.move_advice);
 }
 
 }  // namespace pravo::runtime

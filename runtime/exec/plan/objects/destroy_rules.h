@@ -34,6 +34,6 @@ class DestroyRules {
 };
 
 // For an object that is no longer declared.
-std::string retirement_help(const InstanceAddress& address);
+std::string how_to_keep_undeclared(const InstanceAddress& address);
 
 }  // namespace pravo::runtime

@@ -34,6 +34,12 @@ class OutdatedBranch(Roots):
             self.git("merge -q main")
             self.pravoc("plan", "-strict", "-since=main", "./...")
 
+    def test_data_stops_the_plan_until_it_is_confirmed(self):
+        self.behind({"app/database.tf": data("database")},
+                    {"pravoc.hcl": block("plan", 'data_types = ["terraform_data"]')})
+        self.says("plan -since=main ./...", "[branch-behind]", "-allow-destroy=terraform_data.database", code=1)
+        self.pravoc("plan", "-strict", "-since=main", "-allow-destroy=terraform_data.database", "./...")
+
     def test_other_commits_and_plans_without_a_destroy_are_quiet(self):
         for on_main, on_branch in (({"other/more.tf": data("b")}, {"app/old.tf": ""}),
                                    ({"app/notes.tf": "# text\n"}, {"app/alarm.tf": data("alarm")})):

@@ -122,8 +122,7 @@ class WithVault(Roots):
         self.write({"old/main.tf": MOUNT + output(1), "new/main.tf": reads("old")})
         self.apply("./...")
         self.write({"old/main.tf": output(1), "new/more.tf": MOUNT})
-        self.says("plan -strict ./...", "[move-missing]", "`allow_destroy`", code=1)
-        self.approve()
+        self.says("plan -out=changes ./...", "[move-missing]", "`allow_destroy`", code=1)
         for form in ("-json", "-summary"):
             self.says(f"show {form} changes", "[move-missing]")
         self.write("old/pravoc.hcl", block("plan", 'allow_destroy = ["vault_mount.a"]'))

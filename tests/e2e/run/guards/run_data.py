@@ -27,22 +27,30 @@ class Data(Depot):
                                         spec(field("z", "generation: 2")), "z")):
             self.change(before, after)
             cause = f"{address} (because `generation` cannot be updated in place"
-            for command in ("plan -strict -out=saved", "plan -summary", "show saved"):
+            allow = f"-allow-destroy={address}"
+            for command in (f"plan -strict -out=saved {allow}", f"plan -summary {allow}", "show saved"):
                 text = self.says(command, TITLE, cause)
                 self.assertLess(text.index(TITLE), text.index("to destroy"))
-            for command in ("show -markdown saved", "show -html saved", "plan -markdown ./..."):
+            for command in ("show -markdown saved", "show -html saved", f"plan -markdown {allow} ./..."):
                 self.says(command, TITLE)
-            changes = self.json("plan", "-json", "./...")["roots"][0]["changes"]
+            changes = self.json("plan", "-json", allow, "./...")["roots"][0]["changes"]
             self.assertEqual([one.get("holds_data") for one in changes], [True, None])
             self.assertEqual(changes[0]["address"], address)
             self.assertIn('"holds_data":true', self.out("show", "-json", "saved"))
-            self.refused("option-not-planned", "apply", "-protect-data", "saved")
-            self.says("apply saved", "destroys data or keys")
+            self.says("apply -protect-data saved", "destroys data or keys")
+
+    def test_protect_data_judges_a_saved_plan_again(self):
+        self.change(item("a", "x"), "")
+        self.pravoc("plan", "-out=saved")
+        self.pravoc("plan", "-out=changes", "./...")
+        self.refused("option-not-planned", "apply", "-protect-data", "saved")
+        self.refused("data-destroyed", "apply", "-protect-data", "changes")
+        self.refused("option-not-planned", "apply", "-strict", "saved")
 
     def test_protect_data_needs_a_confirmation(self):
         for after in OTHER, OTHER + item("z", "x", "generation = 2"):
             self.change(OTHER + item("z", "x"), after, "protect_data = true")
-            self.pravoc("plan", "-protect-data=false")
+            self.pravoc("plan", "-protect-data=false", code=int(after != OTHER))
             self.pravoc("why", "depot_item.z")
             self.pravoc("drift")
             self.refused("data-destroyed", "destroy", "-auto-approve")
@@ -74,8 +82,9 @@ class Data(Depot):
             text += 'variable "name" { default = "none" }\n'
             self.change(text, text, options=["-var=name=x"])
             for command in "plan", "plan -markdown ./...", "why depot_item.a":
-                self.assertIn(unset.replace("`", ""), self.says(command).replace("`", ""))
-            self.assertNotIn("is not set", self.says("plan -var=name=none"))
+                output = self.says(command, code=int("why" not in command))
+                self.assertIn(unset.replace("`", ""), output.replace("`", ""))
+            self.assertNotIn("is not set", self.says("plan -var=name=none", code=None))
 
     def test_a_key_that_changes_with_the_name(self):
         text = item("a", "each.key", 'for_each = toset(["shop"])')
@@ -94,8 +103,7 @@ class Data(Depot):
         self.write(text())
         self.apply()
         self.write(text("depends_on = [terraform_data.role]"))
-        self.says("plan", "only because `data.depot_kind.size` is read", "[replaced-by-deferred-read]")
-        self.refused("replaced-by-deferred-read", "plan", "-strict")
+        self.says("plan", "only because `data.depot_kind.size` is read", "[replaced-by-deferred-read]", code=1)
         self.pravoc("plan", "-strict", "-allow-destroy=depot_item.a")
         self.apply("-target=terraform_data.role")
         self.says("plan -strict", "No changes")

@@ -22,18 +22,19 @@ class Safeguards(Depot):
         self.write(after)
 
     def retire(self, output):
-        self.apply("-strict", *shlex.split(last_quoted(offered(output, "command with `-allow-destroy={}`"))))
+        self.apply("-strict", *shlex.split(last_quoted(offered(output, "`-allow-destroy={}`"))))
         self.assertFalse((self.path / "depot/main/item/x").exists())
 
     def test_deleted_protection_is_first_in_every_view(self):
         for before, after in ((item("a", "x", PROTECTED), ""), (spec(field("a", GUARDED)), spec(""))):
             self.change(before, after)
             for command in ("plan -out=saved", "plan -summary", "show saved", "plan -destroy"):
-                self.assertRegex(self.out(*command.split()), f"(?s){BANNER}.*(will be destroyed|Destroys and)")
+                text = self.out(*command.split(), code=int(command.startswith("plan")))
+                self.assertRegex(text, f"(?s){BANNER}.*(will be destroyed|Destroys and)")
             for view in ("-markdown", "-html"):
                 self.assertIn("at the last apply", self.out("show", view, "saved"))
-            self.refused("option-not-planned", "apply", "-strict", "saved")
-            self.retire(self.refused("protected-destroy", "apply", "-strict", "-auto-approve"))
+            self.refused("plan-incomplete", "apply", "saved")
+            self.retire(self.refused("protected-destroy", "apply", "-auto-approve"))
 
     def test_dropped_element_is_retired_in_one_step(self):
         loop = "for k in %s { " + field("g: (k)", GUARDED, name="k") + "}\n"
@@ -47,7 +48,9 @@ class Safeguards(Depot):
                                        ("a", spec(field("a", GUARDED)), spec(field("a", GUARDED, name='"y"')))):
             self.change(before, after)
             for mode in ("-destroy", "-refresh=true"):
-                self.refused("prevent-destroy", "plan", mode, f"-allow-destroy={address}")
+                refusal = self.refused("prevent-destroy", "plan", mode, f"-allow-destroy={address}")
+            self.write(spec(field("a", name='"y"')) if address == "a" else item("a", "y"))
+            self.retire(refusal)
 
     def test_an_empty_plan_tells_of_protection_that_is_not_recorded(self):
         note = "does not record the current `prevent_destroy`"
@@ -63,7 +66,7 @@ class Safeguards(Depot):
                 self.says("apply ./...", "Type `yes`", "Deployment complete", stdin="yes\n")
                 self.assertNotIn(note, self.says("apply ./...", "nothing to apply") + self.says("plan"))
                 self.write(code(""))
-                self.assertEqual(BANNER in self.says("plan -destroy"), bool(more))
+                self.assertEqual(BANNER in self.says("plan -destroy", code=int(bool(more))), bool(more))
 
     def test_an_empty_apply_records_protection_for_every_kind_of_plan(self):
         for code, setting in ((lambda label, more: item(label, "x", more), PROTECTED),
@@ -73,7 +76,7 @@ class Safeguards(Depot):
             self.write(code("b", ""))
             self.apply("-refresh-only")
             for option in ("-preflight=off", "-incremental", "-refresh=false", "./..."):
-                self.refused("protected-destroy", "plan", "-strict", option)
+                self.refused("protected-destroy", "plan", option)
 
     def test_an_imported_object_is_kept_without_preflight_and_in_a_preview(self):
         for before, after in ((item("a", "x"), item("b", "x") + imported("depot_item.b", "x")),
@@ -84,9 +87,7 @@ class Safeguards(Depot):
 
     def test_settings(self):
         self.change('variable "on" { default = true }\n' + item("a", "x", PROTECTED.replace("true", "var.on")), "")
-        self.write("pravoc.hcl", block("plan", "strict = true"))
-        self.refused("protected-destroy", "plan")
-        self.pravoc("plan", "-strict=false")
+        self.refused("protected-destroy", "plan", "-strict=false")
         self.write("pravoc.hcl", block("plan", "strict = true", 'allow_destroy = ["depot_item.a"]'))
         self.assertEqual(self.apply().findings, [])
         self.says("plan", "[allow-destroy-unused]")
@@ -183,8 +184,8 @@ class Safeguards(Depot):
         self.assertEqual(len(self.calls()), len(set(self.calls())))
 
     def test_password_rotates_under_a_protected_deferred_object(self):
-        for length in (20, 21):
-            self.write(resource("random_password.p", f"length = {length}") + resource(
+        for number in (1, 2):
+            self.write(resource("random_password.p", "length = 20", f"keepers = {{ a = {number} }}") + resource(
                 "terraform_data.user", 'count = random_password.p.result != "" ? 1 : 0', PROTECTED))
             self.apply("-allow-deferral")
         self.pravoc("plan", "-detailed-exitcode")

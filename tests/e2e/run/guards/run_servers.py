@@ -29,6 +29,71 @@ class Servers(ProjectCase):
         self.pravoc("plan", "-generate-moves-out=moves.tf")
         self.says("plan", "0 to add", "0 to destroy")
 
+    def test_an_unattended_apply_keeps_a_database(self):
+        role = resource("postgresql_role.LABEL", 'name = "report"')
+        store = self.deploy(stores.PostgreSQL, database() + role.replace("LABEL", "a"))
+        store.mark()
+        role = role.replace("LABEL", "b")
+        self.write(database() + role)
+        self.says("apply -auto-approve", "[move-missing]", "1 destroyed")
+        for finding, text in (("move-missing", database("b")),
+                              ("data-destroyed", database("a", 'encoding = "LATIN1"', 'lc_collate = "C"'))):
+            self.write(text + role)
+            self.refused(finding, "apply", "-auto-approve")
+        self.write(database("a", PROTECTED) + role)
+        self.apply()
+        self.write(role)
+        self.refused("protected-destroy", "apply", "-auto-approve")
+        self.assertTrue(store.is_intact())
+        self.apply("-allow-destroy=postgresql_database.a")
+        self.assertFalse(store.is_intact())
+
+    def test_a_create_does_not_overwrite_a_secret(self):
+        store = self.deploy(stores.Vault, mount())
+        store.server.call("POST", "data/mark", {"theirs": 1})
+        late = secret("kv").replace("vault_mount.a.path", "terraform_data.path.output") + resource(
+            "terraform_data.path", 'input = "data"')
+        for text in secret("kv"), late:
+            self.write(mount() + text)
+            self.says("apply -auto-approve", "[already-exists]", "-allow-destroy=vault_kv_secret.s", code=1)
+            self.assertEqual(store.server.call("GET", "data/mark")["data"], {"theirs": 1})
+        self.apply("-allow-destroy=vault_kv_secret.s")
+        self.assertEqual(store.server.call("GET", "data/mark")["data"], {"a": 1})
+
+    def test_a_secret_that_was_set_by_hand(self):
+        text = secret("generic").replace("data_json =", "lifecycle { ignore_changes = all }\ndata_json =")
+        store = self.deploy(stores.Vault, mount() + text)
+        self.write(mount() + text.replace('"s"', '"t"'))
+        self.says("plan", "[move-missing]")
+        store.server.call("POST", "data/mark", {"a": "real"})
+        self.refused("move-missing", "apply", "-auto-approve")
+
+    def test_a_secret_whose_value_is_not_read_back(self):
+        text = mount().replace('"kv"', '"kv-v2"') + resource(
+            "vault_kv_secret_v2.s", "mount = vault_mount.a.path", 'name = "NAME"', 'data_json = "{}"',
+            "lifecycle { ignore_changes = [data_json] }")
+        self.deploy(stores.Vault, text)
+        self.write(text.replace("NAME", "other"))
+        self.refused("data-destroyed", "plan")
+
+    def test_a_token_is_issued_again(self):
+        token = resource("vault_token.a", 'policies = ["a"]', 'ttl = "%s"')
+        self.deploy(stores.Vault, token % "1h")
+        self.write(token % "2h")
+        self.says("apply -auto-approve", "vault_token.a (because", "1 destroyed")
+
+    def test_a_test_takes_over_no_secret(self):
+        store = self.deploy(stores.Vault, mount())
+        text = secret("kv").replace("${vault_mount.a.path}", "data")
+        self.write({"main.tf": text, "a.tftest.hcl": 'run "a" {}\nrun "b" {\n  state_key = "b"\n}\n'})
+        self.says("test", "2 passed")
+        store.mark()
+        self.says("test", "[already-exists]", "the clean-up would destroy it", code=1)
+        self.assertTrue(store.is_intact())
+        self.write("a.tftest.hcl", 'override_resource {\n  target = vault_kv_secret.s\n}\nrun "a" {}\n')
+        self.says("test", "1 passed")
+        self.assertTrue(store.is_intact())
+
     def test_bucket_that_is_filled_after_the_plan(self):
         store = self.deploy(stores.Aws, bucket())
         self.write("")

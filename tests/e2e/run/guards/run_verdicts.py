@@ -77,9 +77,10 @@ class Verdicts(Depot):
         self.says("plan -generate-moves-out=moves.tf", NOT_PROVED)
         self.keeps_all()
 
-    def test_a_generated_value_in_a_document_gets_only_a_warning(self):
+    def test_a_generated_value_in_a_document_gets_no_move(self):
         self.change(password("a") + user("a"), password("b") + user("b"))
-        self.assertNotIn("moved {", self.says("plan", "creates `random_password.b`, which resembles it"))
+        self.assertNotIn("moved {", self.says("plan", "creates `random_password.b`, which resembles it",
+                                              code=1))
         self.write("keep.tf", moved("random_password.a", "random_password.b"))
         self.keeps_all()
 
@@ -118,9 +119,9 @@ class Verdicts(Depot):
         self.says("plan -generate-moves-out=moves.cue", NOT_PROVED)
         self.keeps_all()
 
-    def test_two_generated_values_get_a_warning_and_no_guess(self):
+    def test_two_generated_values_get_no_guess(self):
         self.change(password("a") + password("b") + user("a", "b"), password("c") + password("d") + user("c", "d"))
-        self.assertNotRegex(self.says("plan", "gives its user a new value"), "moved {|resembles")
+        self.assertNotRegex(self.says("plan", "gives its user a new value", code=1), "moved {|resembles")
 
     def test_the_password_of_another_tenant(self):
         text = resource("random_password.p", 'for_each = toset(["%s"])', "length = 20") + resource(

@@ -54,7 +54,8 @@ class Vault(ServerCatalogue):
         self.configure({"vault_mount": {"old": {"path": "team", "type": "kv"}}})
         self.apply()
         self.project.write("main.tf.json", self.project.read("main.tf.json").replace('"old"', '"new"'))
-        self.assertIn("moved {\n  from = vault_mount.old\n  to   = vault_mount.new", self.project.run("plan").stdout)
+        self.assertIn("moved {\n  from = vault_mount.old\n  to   = vault_mount.new",
+                      self.project.run("plan", code=1).stdout)
 
     def test_mounts_do_not_shift_along_a_list(self):
         mounts = {"count": '${length("abc")}', "path": '${substr("abc", count.index, 1)}', "type": "kv"}
@@ -65,7 +66,7 @@ class Vault(ServerCatalogue):
             self.project.write("main.tf.json", text.replace('"abc\\', f'"{paths}\\'))
             self.assertEqual(self.pravoc("plan", code=1).findings,
                              [("error", "already-exists", f"vault_mount.it[{n}]") for n in refused] +
-                             [("warning", "move-missing", "vault_mount.it[2]")] * (paths == "bc"))
+                             [("error", "move-missing", "vault_mount.it[2]")] * (paths == "bc"))
 
     def test_a_path_beside_a_mount_is_free(self):
         self.vault.call("POST", "sys/mounts/team/a", {"type": "kv"})

@@ -443,6 +443,7 @@ subnets: {for zone in ["a", "b"] {(zone): _data}}
         self.fails_with("deferral-refused", "apply", "-auto-approve", STAGED, "-replace=subnets.a")
         self.pravoc("plan", "-detailed-exitcode")
         self.write("main.cue", self.HEAD + self.ROUTES)
+        self.converges()
         self.converges("-replace=subnets.a")
 
     def test_a_secret_is_no_key(self):

@@ -1,0 +1,110 @@
+#include "runtime/exec/guards/stakes.h"
+
+#include <algorithm>
+
+#include "runtime/exec/core/data_types.h"
+#include "runtime/plan/equivalence.h"
+#include "runtime/plan/object_name.h"
+#include "runtime/plan/secret_flow.h"
+#include "runtime/redact/secret_copies.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// One type may cover objects with and without contents of their own.
+bool holds_nothing(std::string_view type, const Value& object) {
+  const auto has = [&](std::string_view name) {
+    const Value* part = object.find(name);
+    return part != nullptr && !is_unset(part->without_deep_marks());
+  };
+  const auto text = [&](std::string_view name) { return has(name) ? scalar_text(*object.find(name)) : ""; };
+  if (type == "google_bigquery_table")
+    return has("view") || has("materialized_view") || has("external_data_configuration");
+  if (type == "aws_cognito_user_pool_client") return !has("client_secret");
+  if (type == "postgresql_extension") return !has("drop_cascade");
+  if (type == "vault_auth_backend") return text("type") != "userpass" && text("type") != "approle";
+  if (type == "vault_ssh_secret_backend_ca") return !has("generate_signing_key");
+  // Vault keeps a key that it has not exported.
+  if (type == "vault_pki_secret_backend_intermediate_cert_request") return !has("private_key");
+  if (type == "aws_db_instance") return has("replicate_source_db");
+  if (type == "google_sql_database_instance") return has("master_instance_name");
+  // These caches keep nothing on a disk.
+  if (type == "azurerm_redis_cache") return text("sku_name") == "Basic";
+  return type == "aws_elasticache_cluster" && text("engine") == "memcached";
+}
+
+bool has_in_sensitive_part(const Value& value, const SecretCopies& copies, bool is_sensitive = false) {
+  is_sensitive |= any(value.marks());
+  if (value.kind() == ValueKind::String) return is_sensitive && copies.is_in(value.as_string());
+  return value.is_compound() && std::ranges::any_of(value.elements(), [&](const Value& part) {
+           return has_in_sensitive_part(part, copies, is_sensitive);
+         });
+}
+
+}  // namespace
+
+const Stakes::TypeFacts& Stakes::facts_of(const std::string& provider, const std::string& type) {
+  if (const auto known = types_.find(type); known != types_.end()) return known->second;
+  const auto config = ProviderConfigAddress::parse(provider);
+  const ProviderSchema* schemas = config ? with_.providers.schema(config->provider) : nullptr;
+  const auto* schema = schemas != nullptr ? schemas->resources.find(type) : nullptr;
+  const SchemaBlock* block = schema != nullptr ? &schema->block : nullptr;
+  // A test owns all of its objects.
+  const Stake stake = with_.context.test != nullptr ? Stake::None : stake_of_type(type, block, with_.plan.policy);
+  return types_[type] = {block, stake};
+}
+
+Stake Stakes::of_type(const std::string& provider, const std::string& type) { return facts_of(provider, type).stake; }
+
+Stake Stakes::of_destroy(const InstanceChange& destroy) {
+  const std::string& type = destroy.address.resource.type;
+  const auto [schema, stake] = facts_of(destroy.provider, type);
+  if (with_.context.test != nullptr || declared_stake(type, with_.plan.policy) || !destroy.before.is_compound())
+    return stake;
+  if (stake != Stake::None) return holds_nothing(type, destroy.before) ? Stake::None : stake;
+  const bool has_secret = (type.starts_with("random_") && is_used_as_secret(destroy)) ||
+                          (schema != nullptr && has_secret_from_outside(destroy, *schema));
+  return has_secret ? Stake::Secret : Stake::None;
+}
+
+// A random value is a suffix if it is in the name of a user, and a secret if a user has it in a sensitive attribute.
+bool Stakes::is_used_as_secret(const InstanceChange& destroy) {
+  if (users_.empty())
+    for (const InstanceChange& change : with_.plan.changes)
+      if (const InstanceObject* record = prior_object(with_.plan, change); record != nullptr && record->dependencies)
+        for (const Str& dependency : *record->dependencies) users_.emplace(dependency.view(), &change);
+  const auto [first, last] = users_.equal_range(destroy.address.resource.static_text());
+  if (first == last) return false;
+  std::vector<Str> values;
+  for (const char* name : {"result", "hex", "b64_std", "b64_url"})
+    if (const Value* value = destroy.before.find(name); value != nullptr && value->kind() == ValueKind::String)
+      values.emplace_back(value->as_string());
+  const SecretCopies copies(kRepeated, values);
+  return std::any_of(first, last,
+                     [&](const auto& user) { return has_in_sensitive_part(user.second->before, copies); }) &&
+         std::none_of(first, last,
+                      [&](const auto& user) { return copies.is_in(conventional_name(user.second->before)); });
+}
+
+// The configuration has a placeholder and ignores changes, because somebody sets the real secret by hand. Not every
+// provider reads that back, so only under `ignore_changes = all` does the stored value count.
+bool Stakes::has_secret_from_outside(const InstanceChange& destroy, const SchemaBlock& schema) const {
+  const auto rename = std::ranges::find(with_.renames, &destroy, &Rename::destroy);
+  const InstanceChange& create = rename != with_.renames.end() ? *rename->create : destroy;
+  const NodeIndex block = create.after.is_compound() ? declared_block(with_.graph, create.address.resource) : kNoNode;
+  if (block == kNoNode) return false;
+  const ResourceInfo& info = with_.graph.info(block);
+  return std::ranges::any_of(schema.attributes, [&](const SchemaAttribute& attribute) {
+    const auto names_it = [&](const Path& path) { return !path.empty() && path[0].name.view() == attribute.name; };
+    const Value* stored = destroy.before.find(attribute.name);
+    const Value* written = create.after.find(attribute.name);
+    if (!attribute.sensitive || attribute.computed_only() || stored == nullptr || written == nullptr ||
+        is_unset(stored->without_deep_marks()))
+      return false;
+    return std::ranges::any_of(info.ignore_changes, names_it) ||
+           (info.ignore_all_changes && !fits_plan(stored->without_deep_marks(), written->without_deep_marks()));
+  });
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,34 @@
+// What is lost with each object of a plan (docs/reference/safeguards.md#objects-that-hold-data).
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "runtime/exec/guards/finished_plan.h"
+
+namespace pravo::runtime {
+
+class Stakes {
+ public:
+  explicit Stakes(const FinishedPlan& with) : with_(with) {}
+
+  Stake of_type(const std::string& provider, const std::string& type);
+  // A single object may hold more or less than its type tells.
+  Stake of_destroy(const InstanceChange& destroy);
+
+ private:
+  struct TypeFacts {
+    const SchemaBlock* schema;
+    Stake stake;
+  };
+
+  const TypeFacts& facts_of(const std::string& provider, const std::string& type);
+  bool is_used_as_secret(const InstanceChange& destroy);
+  bool has_secret_from_outside(const InstanceChange& destroy, const SchemaBlock& schema) const;
+
+  const FinishedPlan& with_;
+  std::map<std::string, TypeFacts> types_;
+  std::multimap<std::string_view, const InstanceChange*> users_;  // of random values, by recorded dependency
+};
+
+}  // namespace pravo::runtime
