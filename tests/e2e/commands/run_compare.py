@@ -53,6 +53,16 @@ class CompareCase(Case):
         return [(d["kind"], d["address"] + d.get("path", ""), d["peer"], d["pravoc"]) for d in root["differences"]]
 
 
+class Refused(CompareCase):
+    def test_a_plan_that_loses_data_is_compared(self):
+        self.project.write("pravoc.hcl", 'plan {\n  data_types = ["terraform_data"]\n}\n')
+        self.applied(data("a", "count = 1"))
+        self.project.write(data("a", 'for_each = toset(["x"])'))
+        self.project.run("plan", code=1)
+        root = self.compare()
+        self.assertEqual((root["result"], root["needs_allow_destroy"]), ("equal", ["terraform_data.a[0]"]))
+
+
 class Equal(CompareCase):
     TEXT = 'variable "v" {}\noutput "o" { value = terraform_data.c.output }\n' + data(
         "a", r'for_each = toset(["a\"b", "é\n\u00a0", "c (destroy)"])', "triggers_replace = var.v",

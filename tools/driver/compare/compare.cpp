@@ -45,6 +45,7 @@ class RootComparer {
     if (interrupts_ != 0) out_.failure = {"interrupted"};
     // They would be those of a program that may not be the right one for this root.
     if (out_.peer.planned != true) out_.settings.clear();
+    out_.refused.assign(ours_.confirmed.begin(), ours_.confirmed.end());
     return std::move(out_);
   }
 

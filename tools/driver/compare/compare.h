@@ -65,6 +65,7 @@ struct RootComparison {
   size_t operations = 0;
   std::vector<Difference> differences;
   std::vector<std::string> unsteady;  // see SteadyDifferences
+  std::vector<std::string> refused;   // the addresses that pravoc's plan needs in `-allow-destroy`
   std::vector<SwitchSetting> settings;
   Failure failure;
 };

@@ -139,6 +139,18 @@ std::string object_name(std::string_view address, std::string_view deposed_key) 
   return deposed_key.empty() ? name : fmt::format("{} (deposed {})", name, deposed_key);
 }
 
+std::vector<std::string> read_missing_confirmations(std::string_view json) {
+  std::vector<std::string> out;
+  const Result<Value> plan = decode_json(json);
+  const Value findings = plan.ok() ? member(*plan, "safeguards") : Value();
+  for (const Value& finding : items(findings)) {
+    const Value addresses =
+        text_of(member(finding, "severity")) == "error" ? member(finding, "allow_destroy") : Value();
+    for (const Value& address : items(addresses)) out.push_back(text_of(address));
+  }
+  return out;
+}
+
 std::optional<PlannedChanges> read_planned_changes(std::string_view json) {
   const Result<Value> plan = decode_json(json);
   if (!plan.ok() || member(*plan, "planned_values").is_null() || is_true(member(*plan, "errored"))) return std::nullopt;

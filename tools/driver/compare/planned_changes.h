@@ -47,5 +47,7 @@ std::string object_name(std::string_view address, std::string_view deposed_key);
 
 // Nothing if the text is not a plan in a known format.
 std::optional<PlannedChanges> read_planned_changes(std::string_view json);
+// The arguments of `-allow-destroy` that a plan of pravoc lacks, by its JSON.
+std::vector<std::string> read_missing_confirmations(std::string_view json);
 
 }  // namespace pravo::compare

@@ -45,10 +45,12 @@ bool Planner::plan() {
   llvm::append_range(arguments, request_.variables);
   llvm::append_range(arguments, request_.shared_options);
   if (!is_peer()) llvm::append_range(arguments, request_.own_options);
+  for (const std::string& address : confirmed) arguments.push_back("-allow-destroy=" + address);
   // A lock would hold up the team's remote runs.
   if (!hosted_values.empty()) arguments.emplace_back("-lock=false");
   const ChildResult result = run(arguments);
   messages = result.errors;
+  if (result.exit_code == 1 && confirm_refused_destroys()) return plan();
   // TF_CLI_ARGS_plan may have -detailed-exitcode.
   if (result.exit_code != 0 && (result.exit_code != 2 || plan_.text().empty())) return fail(arguments, result);
   seconds = result.seconds;
@@ -58,6 +60,15 @@ bool Planner::plan() {
   if (!read) return fail({fmt::format("{}'s `show -json` prints no plan in a known format", name)});
   changes = std::move(*read);
   return true;
+}
+
+// Nothing is applied, and a refused plan has no graph to compare. False if there is nothing new to confirm.
+bool Planner::confirm_refused_destroys() {
+  if (is_peer() || plan_.text().empty()) return false;
+  const size_t known = confirmed.size();
+  for (std::string& address : read_missing_confirmations(inspect({"show", "-json", plan_.path()}).value_or("")))
+    confirmed.insert(std::move(address));
+  return confirmed.size() > known;
 }
 
 std::optional<std::string> Planner::graph() {

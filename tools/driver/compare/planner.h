@@ -37,9 +37,11 @@ class Planner {
   std::string messages;
   PlannedChanges changes;
   Failure failure;
+  std::set<std::string> confirmed;  // the destroys for which pravoc has refused a plan
 
  private:
   bool is_peer() const { return name != "pravoc"; }
+  bool confirm_refused_destroys();
   bool fail(Failure why);
   bool fail(const Words& arguments, const ChildResult& result);
   std::optional<std::string> inspect(Words arguments);

@@ -111,6 +111,7 @@ void write_root_comparison(JsonWriter& w, const RootComparison& result) {
   }
   w.close(']');
   write_text_list(w, "unsteady", result.unsteady);
+  write_text_list(w, "needs_allow_destroy", result.refused);
   w.key("settings");
   w.open('{');
   for (const compare::SwitchSetting& setting : result.settings) w.member(setting.name, setting.value);
@@ -140,6 +141,9 @@ std::vector<std::string> evidence_lines(const RootComparison& result) {
   if (!result.unused_hosted_variables.empty())
     out.push_back(fmt::format("neither plan had the workspace's environment variables `{}`; set those that matter",
                               fmt::join(result.unused_hosted_variables, "`, `")));
+  if (!result.refused.empty())
+    out.push_back(fmt::format("pravoc refuses this plan without `-allow-destroy` for `{}`; `pravoc plan` tells why",
+                              fmt::join(result.refused, "`, `")));
   for (const std::string& place : result.unsteady)
     out.push_back("left out, since it changed between the reads: " + place);
   out.push_back(fmt::format("compared {}, {} and the order of {}", number_of(result.objects, "object"),
