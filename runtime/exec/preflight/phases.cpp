@@ -8,6 +8,7 @@
 #include "ir/diagnostics/preflight.h"
 #include "runtime/exec/core/upstream_roots.h"
 #include "runtime/exec/preflight/provider_settings.h"
+#include "runtime/mocks/object_origin.h"
 #include "runtime/preflight/policy_documents.h"
 
 namespace pravo::preflight {
@@ -78,6 +79,7 @@ void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex nod
                     const runtime::ValuePlace& place) {
   if (walk_.plan.mode == runtime::PlanMode::Destroy || listing_ != nullptr) return;
   if (!checker_ || change.action == runtime::Action::NoOp || !change.after.is_compound()) return;
+  if (runtime::object_origin(change.planned_private) == runtime::ObjectOrigin::Mocked) return;
   passes::Order& order = *walk_.context.order;
   const ResourceInfo& info = order.graph.info(node);
   const passes::ConfigIndex index = order.configs.instance(order.config_of(node), change.provider_key);

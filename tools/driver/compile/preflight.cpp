@@ -79,6 +79,20 @@ PreflightSettings load_preflight_for_run(Compilation& compilation, const std::st
   return load_rules(compilation, directory, settings::CataloguePart::All, {});
 }
 
+PreflightSettings load_name_rules(Compilation& compilation, const Program& program) {
+  Diagnostics earlier = std::exchange(compilation.diags, {});
+  const auto load = [&](std::optional<FileId> file) {
+    return settings::load_preflight_settings(compilation.sources, file, managed_types(program),
+                                             settings::CataloguePart::All, compilation.names, compilation.diags);
+  };
+  PreflightSettings out = load(add_settings_file(compilation, "."));
+  if (compilation.diags.has_errors()) out = load(std::nullopt);
+  compilation.diags = std::move(earlier);
+  std::erase_if(out.rules, [](const PreflightRule& rule) { return rule.kind != PreflightRule::Kind::MustNotExist; });
+  if (out.mode != PreflightMode::Off) out.mode = PreflightMode::Warn;
+  return out;
+}
+
 void add_rules_for_state(Compilation& compilation, const std::string& directory, const runtime::State& state,
                          PreflightSettings& loaded) {
   const std::set<std::string_view> declared = managed_types(*compilation.program);

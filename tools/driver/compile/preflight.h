@@ -15,6 +15,8 @@ namespace pravo::driver {
 PreflightSettings load_preflight(Compilation& compilation, const std::string& directory);
 // The same with the rules that only a run needs.
 PreflightSettings load_preflight_for_run(Compilation& compilation, const std::string& directory);
+// For a module that `pravoc test` applies: the rules about taken names, which only warn. `check` reports invalid ones.
+PreflightSettings load_name_rules(Compilation& compilation, const Program& program);
 // Adds the rules of the types that only the state has, which the plan destroys.
 void add_rules_for_state(Compilation& compilation, const std::string& directory, const runtime::State& state,
                          PreflightSettings& loaded);

@@ -1,5 +1,5 @@
-// The remote objects that a test suite has created. It may import only those, since its clean-up destroys all that its
-// states hold.
+// The remote objects that a test suite has created. It may take over only those, since its clean-up destroys all that
+// its states hold.
 #pragma once
 
 #include <mutex>
@@ -19,10 +19,16 @@ class CreatedObjects {
   void add(const runtime::State& state);
   // Reports each import of a real object that the suite has not created, and returns whether there is none.
   bool allows_imports(const runtime::Plan& plan, provider::Registry& providers, Diagnostics& diags);
+  // Likewise for the creates whose names are taken. `found` has the findings of the plan; those of other pre-flight
+  // checks are dropped.
+  bool allows_creates(const runtime::Plan& plan, Diagnostics& found);
 
  private:
+  bool is_own(const runtime::InstanceChange& create) const;
+
   std::mutex mutex_;
-  std::set<std::pair<std::string, std::string>> ids_;  // with their types
+  std::set<std::pair<std::string, std::string>> ids_;    // with their types
+  std::set<std::pair<std::string, std::string>> names_;  // likewise
 };
 
 }  // namespace pravo::driver

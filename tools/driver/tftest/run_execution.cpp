@@ -90,7 +90,7 @@ RunOutcome execute_run(TestWorker& worker, const std::shared_ptr<const PreparedR
   // The apply of a refresh evaluates nothing.
   const bool plan_decides = !applies || run->run->refresh_only;
   runtime::TestHooks hooks;
-  const runtime::RunContext context = worker.context(*run, hooks);
+  runtime::RunContext context = worker.context(*run, hooks);
   std::optional<Inspection> inspection;
   auto inspect_next = [&] {
     hooks.observed = observed_values(*run);
@@ -103,8 +103,11 @@ RunOutcome execute_run(TestWorker& worker, const std::shared_ptr<const PreparedR
   if (!worker.validate(*run, context, out.diags)) return out;
   Diagnostics found;
   if (plan_decides) inspect_next();
+  if (applies) context.preflight = run->module->name_rules();
   runtime::PlanResult planned =
       runtime::make_plan(context, worker.providers(), run->options, state.state().clone(), found);
+  if (std::exchange(context.preflight, nullptr) != nullptr && planned.plan)
+    planned.ok &= worker.created().allows_creates(*planned.plan, found);
   if (!applies) {
     if (planned.plan) report_silent_checks(planned.plan->checks, found);
     if (inspection) found.append(std::move(inspection->checks));

@@ -9,6 +9,7 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/testing.h"
 #include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/preflight.h"
 #include "tools/driver/compile/required_provider.h"
 #include "tools/driver/tftest/suite_context.h"
 
@@ -172,6 +173,7 @@ TestedModule::TestedModule(SuiteContext& suite, load::Configuration& blocks)
   for (const load::TestRun* run : runs) lower_assertions(*run);
   for (const auto& body : program().bodies)
     for (const ResourceInfo& resource : body->resources) has_provisioners_ |= !resource.provisioners.empty();
+  if (!std::ranges::all_of(runs, &load::TestRun::plan_only)) name_rules_ = load_name_rules(c, program());
 }
 
 void TestedModule::pass_providers(const load::TestFile& file, const load::TestRun& run) {

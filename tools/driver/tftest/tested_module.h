@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "frontend/terraform/lower/expression_scope.h"
+#include "ir/program/preflight_rules.h"
 #include "runtime/exec/core/test_hooks.h"
 #include "tools/driver/tftest/doubles.h"
 
@@ -45,6 +46,8 @@ class TestedModule {
   void describe(runtime::RunContext& context) const;
   // The aliased provider configurations that have no block in the module, each without a value.
   const std::map<std::string, runtime::TestHooks::Provider>& expected_providers() const { return expected_providers_; }
+  // Null if no run applies it.
+  const PreflightSettings* name_rules() const { return name_rules_ ? &*name_rules_ : nullptr; }
   bool has_provisioners() const { return has_provisioners_; }
 
  private:
@@ -63,6 +66,7 @@ class TestedModule {
   std::optional<lower::ExpressionScope> scope_;
   std::vector<std::string> hidden_outputs_;
   std::map<const load::TestRun*, LoweredRun> runs_;
+  std::optional<PreflightSettings> name_rules_;
   bool has_provisioners_ = false;
 };
 

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "tools/driver/tftest/prepared_run.h"
+#include "tools/driver/tftest/suite_context.h"
 
 namespace pravo::driver {
 
@@ -23,6 +24,7 @@ class TestWorker {
   explicit TestWorker(const SuiteContext& suite);
 
   provider::Registry& providers() { return providers_; }
+  CreatedObjects& created() const { return suite_.created; }
   // `hooks` must outlive the context.
   runtime::RunContext context(const PreparedRun& run, runtime::TestHooks& hooks);
   // Asks the providers about every block of the module, also those without instances. Only the first call for a module
