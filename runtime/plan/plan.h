@@ -62,9 +62,10 @@ struct Explanation {
 
 // What the causes of a destroy show.
 struct DestroyOrigin {
-  std::set<std::string> unset;      // the variables among its sources that have their defaults, as "`var.x`"
-  bool comes_from_outside = false;  // a file or a data source is among them
-  std::string deferred_read;        // the data source whose deferral alone forces the replacement
+  std::set<std::string> unset;                 // the variables among its sources that have their defaults, as "`var.x`"
+  bool comes_from_outside = false;             // a file or a data source is among them
+  std::map<InstanceAddress, Action> upstream;  // the changes among them
+  std::string deferred_read;                   // the data source whose deferral alone forces the replacement
 };
 
 // Which objects a plan reads: all, those whose record shows a change, or those that differ from an earlier no-op.

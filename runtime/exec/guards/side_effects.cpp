@@ -29,6 +29,12 @@ bool has_other_repetition(const FinishedPlan& with, const InstanceChange& destro
                              [](const CalledModule& module) { return module.step.key.kind != module.keys; });
 }
 
+InstanceKey outermost_key(const InstanceAddress& address) {
+  for (const ModulePath::Step& step : address.resource.module->steps())
+    if (!step.key.is_none()) return step.key;
+  return address.key;
+}
+
 bool has_moved_into_or_out_of_module(const ResourceAddress& old, const ResourceAddress& now) {
   const std::string a = old.module->static_text() + '.';
   const std::string b = now.module->static_text() + '.';
@@ -69,15 +75,18 @@ SideEffects::SideEffects(const FinishedPlan& with) : with_(with) {
   for (const Rename& rename : with.renames) explained.insert(rename.create);
   for (const InstanceChange& change : with.plan.changes) {
     BlockChanges& counts = blocks_[change.address.resource.static_text()];
-    ++(change.action == Action::Delete   ? counts.dropped
-       : change.action == Action::Create ? counts.created
-                                         : counts.kept);
+    if (change.action == Action::Delete)
+      counts.dropped.insert(outermost_key(change.address));
+    else
+      ++(change.action == Action::Create ? counts.created : counts.kept);
     if (change.action == Action::Update || is_replace(change.action)) {
       for (const Str& dependency : dependencies_of(change))
         users_[dependency.view()].insert(declared_block(with.graph, change.address.resource));
       if (const std::string_view name = conventional_name(change.after); name != conventional_name(change.before))
         counts.new_names.insert(name);
     }
+    if (can_move(change) && declared_block(with.graph, change.address.resource) == kNoNode)
+      gone_types_.insert(change.address.resource.type);
     if (change.action == Action::Create && !explained.contains(&change)) {
       const StateResource* earlier = with.plan.prior.find(change.address.resource);
       if (earlier == nullptr || earlier->instances.empty()) new_block_creates_.emplace(name_scope(change), &change);
@@ -94,12 +103,12 @@ SideEffects::SideEffects(const FinishedPlan& with) : with_(with) {
 std::optional<SideEffect> SideEffects::of(const InstanceChange& destroy) const {
   if (with_.plan.mode != PlanMode::Normal || !destroy.deposed.empty()) return std::nullopt;
   if (const std::set<std::string> lost = fallen_back(destroy); !lost.empty()) {
-    const std::string unset = unset_text(lost);
-    // A forced replacement may as well come from an edit beside the variable.
-    return SideEffect{
-        is_replace(destroy.action) ? unset : "",
-        fmt::format("to keep the object, {}set {}; a `-var-file` may be missing",
-                    is_replace(destroy.action) ? "undo the edit that replaces it, or " : "", fmt::join(lost, ", "))};
+    // A replacement may as well come from an edit beside the variable.
+    const bool is_replaced = is_replace(destroy.action);
+    return SideEffect{is_replaced ? unset_text(lost) : "",
+                      fmt::format("to keep the object, {}set {}; a `-var-file` may be missing, since the state does "
+                                  "not record that the last apply used the default",
+                                  is_replaced ? "undo the edit that replaces it, or " : "", fmt::join(lost, ", "))};
   }
   if (is_replace(destroy.action)) return of_replacement(destroy);
   if (has_other_repetition(with_, destroy))
@@ -113,10 +122,29 @@ std::optional<SideEffect> SideEffects::of(const InstanceChange& destroy) const {
 }
 
 std::optional<SideEffect> SideEffects::of_replacement(const InstanceChange& destroy) const {
-  if (destroy.reason != ActionReason::ReplaceBecauseCannotUpdate ||
-      std::ranges::any_of(destroy.replace_paths, is_trigger_argument))
-    return std::nullopt;
+  const auto origin = with_.plan.origins.find(destroy.address);
+  const bool is_triggered = destroy.reason != ActionReason::ReplaceBecauseCannotUpdate ||
+                            std::ranges::any_of(destroy.replace_paths, is_trigger_argument);
+  if (origin != with_.plan.origins.end())
+    for (const auto& [address, action] : origin->second.upstream) {
+      if (is_triggered && action == Action::Create && has_predecessor(address))
+        return SideEffect{fmt::format("its trigger `{}` seems only to have a new address", address.to_string()),
+                          fmt::format("to keep the object, look up the trigger's earlier address, and {}",
+                                      traits_of(address.resource).words.move_advice)};
+      // With `ignore_changes`, the next plan would look for the object in the old place.
+      if (!is_triggered && action == Action::Update)
+        return SideEffect{"", fmt::format("to keep the object, undo the change of `{}`; if the object moves with that "
+                                          "one, forget it before the apply, and import it afterwards",
+                                          address.to_string())};
+    }
+  if (is_triggered) return std::nullopt;
   return SideEffect{"", "to keep the object, restore or ignore the arguments that force the replacement"};
+}
+
+// The create has a new block, and a block of its type is gone.
+bool SideEffects::has_predecessor(const InstanceAddress& created) const {
+  const StateResource* earlier = with_.plan.prior.find(created.resource);
+  return (earlier == nullptr || earlier->instances.empty()) && gone_types_.contains(created.resource.type);
 }
 
 std::optional<SideEffect> SideEffects::of_dropped_key(const InstanceChange& destroy) const {
@@ -127,7 +155,7 @@ std::optional<SideEffect> SideEffects::of_dropped_key(const InstanceChange& dest
     return SideEffect{fmt::format("its user `{}` only gets another key", user->second->address.to_string()),
                       fmt::format("to keep the object, restore the keys, or {} together with its user", move)};
   const BlockChanges& counts = blocks_.at(block);
-  if (counts.kept > 0 || counts.dropped < 2 || with_.plan.partial()) return std::nullopt;
+  if (counts.kept > 0 || counts.dropped.size() < 2 || with_.plan.partial()) return std::nullopt;
   if (counts.created > 0)
     return SideEffect{"every key of its block changes",
                       fmt::format("check the inputs; to keep the object, {} to its new key", move)};

@@ -27,18 +27,20 @@ class SideEffects {
   std::optional<SideEffect> of_replacement(const InstanceChange& destroy) const;
   std::optional<SideEffect> of_undeclared(const InstanceChange& destroy) const;
   std::optional<SideEffect> of_dropped_key(const InstanceChange& destroy) const;
+  bool has_predecessor(const InstanceAddress& created) const;
   bool has_switching_user(const InstanceChange& destroy, const InstanceChange& create) const;
   std::set<std::string> fallen_back(const InstanceChange& destroy) const;
   const InstanceChange* likely_successor(const InstanceChange& destroy) const;
 
   struct BlockChanges {
-    size_t dropped = 0;
+    std::set<InstanceKey> dropped;  // the outermost key of each
     size_t created = 0;
     size_t kept = 0;
     std::set<std::string_view> new_names;  // that an instance gets in this plan
   };
 
   const FinishedPlan& with_;
+  std::set<std::string_view> gone_types_;       // of the deleted blocks
   std::map<std::string, BlockChanges> blocks_;  // by static address
   // By recorded dependency: the blocks that are still declared, and by key the deleted objects whose names a
   // neighbour takes.

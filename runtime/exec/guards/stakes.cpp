@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "runtime/exec/core/data_types.h"
+#include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_name.h"
 #include "runtime/plan/secret_flow.h"
@@ -44,6 +45,10 @@ bool has_in_sensitive_part(const Value& value, const SecretCopies& copies, bool 
 
 }  // namespace
 
+Stakes::Stakes(const FinishedPlan& with) : with_(with) {
+  for (const Rename& rename : with.renames) successors_.emplace(rename.destroy, rename.create);
+}
+
 const Stakes::TypeFacts& Stakes::facts_of(const std::string& provider, const std::string& type) {
   if (const auto known = types_.find(type); known != types_.end()) return known->second;
   const auto config = ProviderConfigAddress::parse(provider);
@@ -64,7 +69,7 @@ Stake Stakes::of_destroy(const InstanceChange& destroy) {
     return stake;
   if (stake != Stake::None) return holds_nothing(type, destroy.before) ? Stake::None : stake;
   const bool has_secret = (type.starts_with("random_") && is_used_as_secret(destroy)) ||
-                          (schema != nullptr && has_secret_from_outside(destroy, *schema));
+                          (schema != nullptr && has_secret_beyond_configuration(destroy, *schema));
   return has_secret ? Stake::Secret : Stake::None;
 }
 
@@ -87,13 +92,17 @@ bool Stakes::is_used_as_secret(const InstanceChange& destroy) {
                       [&](const auto& user) { return copies.is_in(conventional_name(user.second->before)); });
 }
 
-// The configuration has a placeholder and ignores changes, because somebody sets the real secret by hand. Not every
-// provider reads that back, so only under `ignore_changes = all` does the stored value count.
-bool Stakes::has_secret_from_outside(const InstanceChange& destroy, const SchemaBlock& schema) const {
-  const auto rename = std::ranges::find(with_.renames, &destroy, &Rename::destroy);
-  const InstanceChange& create = rename != with_.renames.end() ? *rename->create : destroy;
+// Whether the create that takes the object's place would write another secret than the object has.
+bool Stakes::has_secret_beyond_configuration(const InstanceChange& destroy, const SchemaBlock& schema) {
+  const auto successor = successors_.find(&destroy);
+  const InstanceChange& create = successor != successors_.end() ? *successor->second : destroy;
   const NodeIndex block = create.after.is_compound() ? declared_block(with_.graph, create.address.resource) : kNoNode;
   if (block == kNoNode) return false;
+  // Each run generates another one, and only the object has kept it.
+  if (schema.any_write_only && !generators_of(block, *with_.context.order, with_.providers).empty()) return true;
+  // Somebody replaces a placeholder by hand, so the configuration does not look. Not every provider reads the real
+  // secret back, so the stored value counts only under `ignore_changes = all`.
+  if (const Value* unread = destroy.before.find("disable_read"); unread != nullptr && !is_unset(*unread)) return true;
   const ResourceInfo& info = with_.graph.info(block);
   return std::ranges::any_of(schema.attributes, [&](const SchemaAttribute& attribute) {
     const auto names_it = [&](const Path& path) { return !path.empty() && path[0].name.view() == attribute.name; };

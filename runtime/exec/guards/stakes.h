@@ -10,7 +10,7 @@ namespace pravo::runtime {
 
 class Stakes {
  public:
-  explicit Stakes(const FinishedPlan& with) : with_(with) {}
+  explicit Stakes(const FinishedPlan& with);
 
   Stake of_type(const std::string& provider, const std::string& type);
   // A single object may hold more or less than its type tells.
@@ -24,11 +24,12 @@ class Stakes {
 
   const TypeFacts& facts_of(const std::string& provider, const std::string& type);
   bool is_used_as_secret(const InstanceChange& destroy);
-  bool has_secret_from_outside(const InstanceChange& destroy, const SchemaBlock& schema) const;
+  bool has_secret_beyond_configuration(const InstanceChange& destroy, const SchemaBlock& schema);
 
   const FinishedPlan& with_;
   std::map<std::string, TypeFacts> types_;
-  std::multimap<std::string_view, const InstanceChange*> users_;  // of random values, by recorded dependency
+  std::map<const InstanceChange*, const InstanceChange*> successors_;  // of renames
+  std::multimap<std::string_view, const InstanceChange*> users_;       // of random values, by recorded dependency
 };
 
 }  // namespace pravo::runtime

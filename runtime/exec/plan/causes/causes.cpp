@@ -76,7 +76,9 @@ class Causes {
   DestroyOrigin origin(const InstanceChange& change) {
     DestroyOrigin out;
     for (const std::string& name : attributes(change)) {
-      const CauseLink& first = origin_of(link(change, name));
+      const CauseLink& own = link(change, name);
+      if (own.upstream != nullptr) out.upstream.emplace(own.upstream->address, own.upstream->action);
+      const CauseLink& first = origin_of(own);
       out.unset.insert(first.unset.begin(), first.unset.end());
       out.comes_from_outside |= first.reads_outside;
     }

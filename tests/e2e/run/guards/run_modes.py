@@ -118,6 +118,9 @@ class OneRoot(Depot):
         for cause, *edit in (
                 ("may be this object", PASSWORD % 20 + user, (PASSWORD % 24 + user).replace('d" "a', 'd" "b')
                  .replace("d.a.", "d.b.")),
+                ("seems only to have a new address", *(
+                    resource(f"terraform_data.{label}") + kept.replace("var.a", f"terraform_data.{label}.id")
+                    for label in "ab")),
                 ("set `var.a`", kept, kept, "-var=a=2"),
                 ("only gets another key", listed % '["x", "y", "z"]', listed % '["y", "z"]'),
                 ("every key of its block changes", keyed % 'toset(["x", "y"])', keyed % 'toset(["u", "v"])'),

@@ -76,6 +76,25 @@ class Servers(ProjectCase):
         self.write(text.replace("NAME", "other"))
         self.refused("data-destroyed", "plan")
 
+    def test_a_generated_secret_that_only_the_server_has(self):
+        text = mount().replace('"kv"', '"kv-v2"') + 'ephemeral "random_password" "p" { length = 20 }\n' + resource(
+            "vault_kv_secret_v2.s", "mount = vault_mount.a.path", 'name = "NAME"', "data_json_wo_version = 1",
+            "data_json_wo = jsonencode({ a = ephemeral.random_password.p.result })")
+        self.deploy(stores.Vault, text)
+        self.write(text.replace("NAME", "other"))
+        self.refused("data-destroyed", "plan")
+        self.write(text.replace('"s"', '"t"'))
+        self.refused("move-missing", "plan")
+        self.write(text.replace('"s"', '"t"').replace("ephemeral.random_password.p.result", "1"))
+        self.says("plan", "[move-missing]")
+
+    def test_a_key_in_a_mount_that_gets_another_path(self):
+        text = mount().replace('"kv"', '"transit"') + resource(
+            "vault_transit_secret_backend_key.k", "backend = vault_mount.a.path", 'name = "k"', "deletion_allowed = true")
+        self.deploy(stores.Vault, text)
+        self.write(text.replace('"data"', '"other"'))
+        offered(self.refused("data-destroyed", "plan"), "undo the change of `vault_mount.a`")
+
     def test_a_token_is_issued_again(self):
         token = resource("vault_token.a", 'policies = ["a"]', 'ttl = "%s"')
         self.deploy(stores.Vault, token % "1h")
@@ -88,6 +107,9 @@ class Servers(ProjectCase):
         self.write({"main.tf": text, "a.tftest.hcl": 'run "a" {}\nrun "b" {\n  state_key = "b"\n}\n'})
         self.says("test", "2 passed")
         store.mark()
+        self.says("test", "[already-exists]", "the clean-up would destroy it", code=1)
+        self.assertTrue(store.is_intact())
+        self.write(text.replace('"data/', '"${terraform_data.a.output}/') + resource("terraform_data.a", 'input = "data"'))
         self.says("test", "[already-exists]", "the clean-up would destroy it", code=1)
         self.assertTrue(store.is_intact())
         self.write("a.tftest.hcl", 'override_resource {\n  target = vault_kv_secret.s\n}\nrun "a" {}\n')
