@@ -251,12 +251,11 @@ void Checker::report(const Case& c, Diagnostic d, bool may_change) const {
     d.severity = Severity::Warning;
   const bool is_guarded = applying_ && d.kind == diag::AlreadyExists.kind &&
                           walk_.plan.review.guarded_creates.contains(c.inspection.change->address.to_string());
-  if (is_guarded) {
-    d.severity = Severity::Error;
-    d.notes.push_back({{}, overwrite_note(c.inspection.change->address.to_string())});
-  }
+  const bool is_test = walk_.context.test != nullptr;
+  if (is_guarded) d.severity = Severity::Error;
+  if (is_guarded && !is_test) d.notes.push_back({{}, overwrite_note(c.inspection.change->address.to_string())});
   const bool is_fatal = d.severity == Severity::Error && (is_guarded || !c.rule->only_warns) &&
-                        walk_.context.preflight->mode == PreflightMode::Error;
+                        ((is_guarded && is_test) || walk_.context.preflight->mode == PreflightMode::Error);
   const bool later = is_fatal && may_change && !applying_;
   if (!is_fatal || later) d.severity = Severity::Warning;
   if (later) d.notes.push_back({{}, "a dependency of this resource changes first, so the apply checks this again"});

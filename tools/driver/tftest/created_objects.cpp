@@ -56,7 +56,17 @@ bool CreatedObjects::is_own(const runtime::InstanceChange& create) const {
   });
 }
 
-bool CreatedObjects::allows_creates(const runtime::Plan& plan, Diagnostics& found) {
+void CreatedObjects::guard_unknown_names(runtime::Plan& plan) {
+  const std::lock_guard lock(mutex_);
+  for (const runtime::InstanceChange& change : plan.changes)
+    if (change.action == runtime::Action::Create && runtime::conventional_name(change.after).empty() && !is_own(change))
+      plan.review.guarded_creates.insert(change.address.to_string());
+  std::erase_if(plan.preflight.checks, [&](const runtime::PreflightResult& result) {
+    return !plan.review.guarded_creates.contains(result.address);
+  });
+}
+
+void CreatedObjects::judge_creates(const runtime::Plan& plan, Diagnostics& found) {
   const std::lock_guard lock(mutex_);
   found.revise([&](Diagnostic& d) {
     if (d.kind != diag::AlreadyExists.kind)
@@ -65,13 +75,13 @@ bool CreatedObjects::allows_creates(const runtime::Plan& plan, Diagnostics& foun
     const auto create = std::ranges::find_if(plan.changes, [&](const runtime::InstanceChange& change) {
       return change.action == runtime::Action::Create && change.address.to_string() == d.address;
     });
-    if (create == plan.changes.end() || is_own(*create)) return false;
+    // An error has stopped its create already.
+    if (d.severity != Severity::Error && (create == plan.changes.end() || is_own(*create))) return false;
     d.severity = Severity::Error;
     d.notes = {{{}, "the test has not created it; this run could take it over, and the clean-up would destroy it"}};
     d.help = "give the test another name or another server, mock the object, or give the run `command = plan`";
     return true;
   });
-  return !found.has_errors();
 }
 
 }  // namespace pravo::driver

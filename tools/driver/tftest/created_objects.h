@@ -19,9 +19,11 @@ class CreatedObjects {
   void add(const runtime::State& state);
   // Reports each import of a real object that the suite has not created, and returns whether there is none.
   bool allows_imports(const runtime::Plan& plan, provider::Registry& providers, Diagnostics& diags);
-  // Likewise for the creates whose names are taken. `found` has the findings of the plan; those of other pre-flight
-  // checks are dropped.
-  bool allows_creates(const runtime::Plan& plan, Diagnostics& found);
+  // Of a plan or an apply with the rules about names: makes an error of each create whose name is taken by another's
+  // object, and drops the other findings of those rules.
+  void judge_creates(const runtime::Plan& plan, Diagnostics& found);
+  // Makes the apply check the names that the plan does not know.
+  void guard_unknown_names(runtime::Plan& plan);
 
  private:
   bool is_own(const runtime::InstanceChange& create) const;

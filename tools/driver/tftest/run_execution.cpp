@@ -106,8 +106,11 @@ RunOutcome execute_run(TestWorker& worker, const std::shared_ptr<const PreparedR
   if (applies) context.preflight = run->module->name_rules();
   runtime::PlanResult planned =
       runtime::make_plan(context, worker.providers(), run->options, state.state().clone(), found);
-  if (std::exchange(context.preflight, nullptr) != nullptr && planned.plan)
-    planned.ok &= worker.created().allows_creates(*planned.plan, found);
+  if (applies && planned.plan) {
+    worker.created().judge_creates(*planned.plan, found);
+    worker.created().guard_unknown_names(*planned.plan);
+    planned.ok &= !found.has_errors();
+  }
   if (!applies) {
     if (planned.plan) report_silent_checks(planned.plan->checks, found);
     if (inspection) found.append(std::move(inspection->checks));
@@ -116,6 +119,7 @@ RunOutcome execute_run(TestWorker& worker, const std::shared_ptr<const PreparedR
     if (!plan_decides) found = without_failed_checks(found);
     inspect_next();
     state.apply(run, std::move(origin), context, worker.providers(), *planned.plan, found);
+    worker.created().judge_creates(*planned.plan, found);
     report_silent_checks(state.state().checks, found);
     out.applied = true;
   } else {
