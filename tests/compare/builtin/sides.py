@@ -6,6 +6,8 @@ from harness import Project, peers
 
 PROVIDERS = ("local", "null", "random", "tls")
 REQUIREMENTS = "terraform {\nrequired_providers {\n" + "".join(f"{name} = {{}}\n" for name in PROVIDERS) + "}\n}\n"
+# The comparison replaces these on purpose.
+SETTINGS = 'plan { data_types = ["!random_bytes", "!random_password", "!tls_private_key"] }\n'
 FILES = {"text": "é e\u0301\r\n", "empty": "", "binary": "a\udcff\udcfeb\udce2\udc82c\0", "directory/file": ""}
 
 
@@ -28,7 +30,7 @@ def resource(type_name, name, changes, unique=None):
 
 class Side(Project):
     def __init__(self, root, name):
-        super().__init__(root / name, FILES | {"providers.tf": REQUIREMENTS},
+        super().__init__(root / name, FILES | {"providers.tf": REQUIREMENTS, "pravoc.hcl": SETTINGS},
                          environment=peers.environment(*PROVIDERS) | {"PRAVO_OWN_PROVIDERS": ""})
         self.name = name
         (root / "made").mkdir(exist_ok=True)

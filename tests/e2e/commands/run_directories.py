@@ -94,7 +94,8 @@ class Directories(ProjectCase):
 
     def test_roots_inherit_strict_plans(self):
         self.write({"app/db.tf": block('resource "terraform_data" "db"', "lifecycle { prevent_destroy = true }"),
-                    "app/id.tf": block('resource "random_pet" "old"'), "pravoc.hcl": "plan { strict = true }\n", "spec/main.cue": PROVIDER + PROTECTED})
+                    "app/id.tf": block('resource "random_pet" "old"'),
+                    "pravoc.hcl": "plan { strict = true }\n", "spec/main.cue": PROVIDER + PROTECTED})
         self.says("check -strict ./...")
         self.apply("./...")
         self.write({"app/db.tf": "", "spec/main.cue": PROVIDER})

@@ -144,13 +144,13 @@ class OneRoot(Depot):
         call = block('module "app"', f'source = "git::file://{self.path}/library?ref=%s"')
         for tag, text in ("v1", PASSWORD % 20), ("v2", "# nothing\n"):
             self.write("library/main.tf", text)
-            self.pravoc("-ec", f"git init -q; git add -A; git -c user.name=t -c user.email=t@t commit -qm.; git tag {tag}",
-                        program="sh", cwd="library")
+            commit = "git init -q; git add -A; git -c user.name=t -c user.email=t@t commit -qm."
+            self.pravoc("-ec", f"{commit}; git tag {tag}", program="sh", cwd="library")
         self.write(call % "v1")
         self.apply()
         self.write(call % "v2")
         self.pravoc("init")
-        self.assertIn("this version of `module.app` no longer declares it", self.refused("data-destroyed", "plan").stderr)
+        offered(self.refused("data-destroyed", "plan"), "this version of `module.app` no longer declares it")
         self.write("")
         self.says("plan", TITLE)
 
@@ -172,15 +172,18 @@ class OneRoot(Depot):
 
 class SeveralRoots(ProjectCase):
     def test_a_preview_proposes_moves_and_takes_a_confirmation_in_either_language(self):
-        text = PASSWORD % 20 + resource("local_sensitive_file.a", 'filename = "a"', "content = random_password.a.result")
-        self.write({"app/main.tf": text, "site/main.cue": 'package site\nimport "pravo.dev/providers/hashicorp/random"\n'
+        text = PASSWORD % 20 + resource(
+            "local_sensitive_file.a", 'filename = "a"', "content = random_password.a.result")
+        self.write({"app/main.tf": text,
+                    "site/main.cue": 'package site\nimport "pravo.dev/providers/hashicorp/random"\n'
                     "$random: random.#Provider\n"
                     'keys: "first-one": $random.#Resource.random_password & {length: 20}\n'})
         self.pravoc("init", "./...")
         self.apply("./...")
         self.write("app/main.tf", text.replace('random_password" "a"', 'random_password" "b"').replace("d.a.", "d.b."))
         self.write("site/main.cue", self.read("site/main.cue").replace("20", "24"))
-        output = self.says("apply -auto-approve ./...", "moved { from = random_password.a to = random_password.b }", code=1)
+        output = self.says("apply -auto-approve ./...", "moved { from = random_password.a to = random_password.b }",
+                           code=1)
         options = [confirmation(error)[0] for error in output.split("\nerror:") if "-allow-destroy" in error]
         self.assertEqual(len(options), 2)
         self.pravoc("plan", options[0], "./...", code=1)

@@ -90,7 +90,8 @@ class Servers(ProjectCase):
 
     def test_a_key_in_a_mount_that_gets_another_path(self):
         text = mount().replace('"kv"', '"transit"') + resource(
-            "vault_transit_secret_backend_key.k", "backend = vault_mount.a.path", 'name = "k"', "deletion_allowed = true")
+            "vault_transit_secret_backend_key.k", "backend = vault_mount.a.path", 'name = "k"',
+            "deletion_allowed = true")
         self.deploy(stores.Vault, text)
         self.write(text.replace('"data"', '"other"'))
         offered(self.refused("data-destroyed", "plan"), "undo the change of `vault_mount.a`")
@@ -109,7 +110,8 @@ class Servers(ProjectCase):
         store.mark()
         self.says("test", "[already-exists]", "the clean-up would destroy it", code=1)
         self.assertTrue(store.is_intact())
-        self.write(text.replace('"data/', '"${terraform_data.a.output}/') + resource("terraform_data.a", 'input = "data"'))
+        self.write(text.replace('"data/', '"${terraform_data.a.output}/') +
+                   resource("terraform_data.a", 'input = "data"'))
         self.says("test", "[already-exists]", "the clean-up would destroy it", code=1)
         self.assertTrue(store.is_intact())
         self.write("a.tftest.hcl", 'override_resource {\n  target = vault_kv_secret.s\n}\nrun "a" {}\n')

@@ -148,7 +148,7 @@ class Servers(StagedCase):
                 block(f'resource "vault_mount" "{name}"', f"count = {count} ? 1 : 0", 'path = "m"', 'type = "kv"')
                 for name, count in (("old", "terraform_data.a.output == 1"), ("new", f"{version} == 2"))))
             self.pravoc("init")
-            self.converges()
+            self.converges("-allow-destroy=vault_mount.old")
             self.assertIn("m/", vault.call("GET", "sys/mounts"))
 
     def use_moto(self):
