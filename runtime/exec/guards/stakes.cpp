@@ -35,6 +35,8 @@ bool holds_nothing(std::string_view type, const Value& object) {
   return type == "aws_elasticache_cluster" && text("engine") == "memcached";
 }
 
+bool is_random(const InstanceChange& change) { return change.address.resource.type.starts_with("random_"); }
+
 bool has_in_sensitive_part(const Value& value, const SecretCopies& copies, bool is_sensitive = false) {
   is_sensitive |= any(value.marks());
   if (value.kind() == ValueKind::String) return is_sensitive && copies.is_in(value.as_string());
@@ -68,28 +70,33 @@ Stake Stakes::of_destroy(const InstanceChange& destroy) {
   if (with_.context.test != nullptr || declared_stake(type, with_.plan.policy) || !destroy.before.is_compound())
     return stake;
   if (stake != Stake::None) return holds_nothing(type, destroy.before) ? Stake::None : stake;
-  const bool has_secret = (type.starts_with("random_") && is_used_as_secret(destroy)) ||
+  const bool has_secret = (is_random(destroy) && secret_blocks().contains(destroy.address.resource.static_text())) ||
                           (schema != nullptr && has_secret_beyond_configuration(destroy, *schema));
   return has_secret ? Stake::Secret : Stake::None;
 }
 
 // A random value is a suffix if it is in the name of a user, and a secret if a user has it in a sensitive attribute.
-bool Stakes::is_used_as_secret(const InstanceChange& destroy) {
-  if (users_.empty())
-    for (const InstanceChange& change : with_.plan.changes)
-      if (const InstanceObject* record = prior_object(with_.plan, change); record != nullptr && record->dependencies)
-        for (const Str& dependency : *record->dependencies) users_.emplace(dependency.view(), &change);
-  const auto [first, last] = users_.equal_range(destroy.address.resource.static_text());
-  if (first == last) return false;
-  std::vector<Str> values;
-  for (const char* name : {"result", "hex", "b64_std", "b64_url"})
-    if (const Value* value = destroy.before.find(name); value != nullptr && value->kind() == ValueKind::String)
-      values.emplace_back(value->as_string());
-  const SecretCopies copies(kRepeated, values);
-  return std::any_of(first, last,
-                     [&](const auto& user) { return has_in_sensitive_part(user.second->before, copies); }) &&
-         std::none_of(first, last,
-                      [&](const auto& user) { return copies.is_in(conventional_name(user.second->before)); });
+const std::set<std::string>& Stakes::secret_blocks() {
+  if (secret_blocks_) return *secret_blocks_;
+  std::map<std::string, SecretCopies, std::less<>> destroyed;
+  for (const InstanceChange& change : with_.plan.changes)
+    if (is_destroy(change.action) && is_random(change) && change.before.is_compound())
+      for (const char* name : {"result", "hex", "b64_std", "b64_url"})
+        if (const Value* value = change.before.find(name); value != nullptr && value->kind() == ValueKind::String)
+          destroyed.try_emplace(change.address.resource.static_text(), kRepeated).first->second.add(*value);
+  std::set<std::string>& out = secret_blocks_.emplace();
+  std::set<std::string> suffixes;
+  for (const InstanceChange& user : with_.plan.changes) {
+    const InstanceObject* record = prior_object(with_.plan, user);
+    if (record == nullptr || !record->dependencies) continue;
+    for (const Str& dependency : *record->dependencies)
+      if (const auto block = destroyed.find(dependency.view()); block != destroyed.end()) {
+        if (has_in_sensitive_part(user.before, block->second)) out.insert(block->first);
+        if (block->second.is_in(conventional_name(user.before))) suffixes.insert(block->first);
+      }
+  }
+  for (const std::string& block : suffixes) out.erase(block);
+  return out;
 }
 
 // Whether the create that takes the object's place would write another secret than the object has.

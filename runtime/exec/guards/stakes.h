@@ -2,6 +2,8 @@
 #pragma once
 
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 
 #include "runtime/exec/guards/finished_plan.h"
@@ -23,13 +25,13 @@ class Stakes {
   };
 
   const TypeFacts& facts_of(const std::string& provider, const std::string& type);
-  bool is_used_as_secret(const InstanceChange& destroy);
+  const std::set<std::string>& secret_blocks();
   bool has_secret_beyond_configuration(const InstanceChange& destroy, const SchemaBlock& schema);
 
   const FinishedPlan& with_;
   std::map<std::string, TypeFacts> types_;
   std::map<const InstanceChange*, const InstanceChange*> successors_;  // of renames
-  std::multimap<std::string_view, const InstanceChange*> users_;       // of random values, by recorded dependency
+  std::optional<std::set<std::string>> secret_blocks_;                 // of random values, by static address
 };
 
 }  // namespace pravo::runtime
