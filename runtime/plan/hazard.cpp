@@ -30,7 +30,7 @@ void complete_finding(const std::vector<Hazard*>& members) {
   std::set<std::string> seen(first.confirmations.begin(), first.confirmations.end());
   std::vector<std::string> lost;
   for (const Hazard* member : members) {
-    if (is_lasting(member->stake) && !member->is_loss()) lost.push_back(member->address);
+    if (is_lasting(member->stake) && (!member->is_loss() || members.size() > 1)) lost.push_back(member->address);
     for (size_t i = 0; member != &first && i < member->confirmations.size(); ++i)
       if (seen.insert(member->confirmations[i]).second) first.confirmations.push_back(member->confirmations[i]);
   }

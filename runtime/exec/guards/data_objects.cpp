@@ -69,6 +69,8 @@ Hazard loss_of(const FinishedPlan& with, const Verdict& verdict, const std::opti
                          is_secret ? "to give up the secret" : "to lose its contents");
   out.sign = effect ? Hazard::Sign::SideEffect : Hazard::Sign::Asked;
   out.cause = std::move(cause);
+  // A forgotten variable may drop thousands of instances.
+  if (effect) out.group = change.address.resource.static_text() + effect->to_keep;
   return out;
 }
 

@@ -129,7 +129,9 @@ class OneRoot(Depot):
                  found.replace("DIRECTORY", "new"))):
             with self.subTest(cause):
                 self.change(*edit)
-                self.says("plan", cause, "[data-destroyed]", code=1)
+                output = self.says("plan", cause, code=1)
+                self.assertEqual(output.count("[data-destroyed]"), 1)
+                self.pravoc("plan", *confirmation(output))
         self.change(keyed % 'toset(["x", "y"])', keyed % "toset([])")
         self.says("plan", TITLE)
 
