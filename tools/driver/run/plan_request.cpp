@@ -82,13 +82,14 @@ std::optional<runtime::PlanOptions> import_options(const std::string& address, c
   return options;
 }
 
-std::optional<runtime::PlanOptions> options_among_roots(PlanRequest request, const AddressSyntax& syntax,
+std::optional<runtime::PlanOptions> options_among_roots(const PlanRequest& request, const AddressSyntax& syntax,
                                                         Diagnostics& diags) {
   const AddressSyntax& other = is_cue(syntax) ? terraform_addresses() : cue_addresses();
-  std::erase_if(request.allowed_destroys, [&](const std::string& text) {
+  PlanRequest own = request;
+  std::erase_if(own.allowed_destroys, [&](const std::string& text) {
     return !TargetAddress::parse(text, syntax) && TargetAddress::parse(text, other);
   });
-  return plan_options(request, syntax, diags);
+  return plan_options(own, syntax, diags);
 }
 
 bool parse_selection(const std::vector<std::string>& texts, const AddressSyntax& syntax,

@@ -30,7 +30,7 @@ struct PlanRequest {
 std::optional<runtime::PlanOptions> plan_options(const PlanRequest& request, const AddressSyntax& syntax,
                                                  Diagnostics& diags);
 // For one of several roots. An address in `-allow-destroy` may be meant for a root in the other language.
-std::optional<runtime::PlanOptions> options_among_roots(PlanRequest request, const AddressSyntax& syntax,
+std::optional<runtime::PlanOptions> options_among_roots(const PlanRequest& request, const AddressSyntax& syntax,
                                                         Diagnostics& diags);
 // For the plan that generates the configuration of undeclared import targets.
 std::optional<runtime::PlanOptions> generation_options(const PlanRequest& request, const AddressSyntax& syntax,
