@@ -31,7 +31,8 @@ EDITS = {
 
 
 def confirmation(output):
-    return shlex.split(offered(output, "pass `{}`, or list it in `allow_destroy`")[1])
+    text = output if isinstance(output, str) else output.stdout + output.stderr
+    return shlex.split(offered(" ".join(text.split()), "pass `{}`, or list it in `allow_destroy`")[1])
 
 
 class OneRoot(Depot):
