@@ -18,10 +18,11 @@ bool matches_whole(std::string_view text, const RE2& pattern) {
   return RE2::FullMatch({text.data(), text.size()}, pattern);
 }
 
-// The value of a switch, as in `http_tokens = "optional"`, or the place where a secret is kept.
+// The value of a switch, as in `http_tokens = "optional"`, the place where a secret is kept, a server's URL without
+// a path, or a placeholder such as Vault's `{{password}}`.
 bool is_setting_text(std::string_view text) {
   static const RE2 kPattern(
-      R"((?i)|true|false|yes|no|on|off|null|none|auto|optional|required|enabled|disabled|\*|)"
+      R"((?i)|true|false|yes|no|on|off|null|none|auto|optional|required|enabled|disabled|\*|\{\{[\w .]+\}\}|https?://[a-z0-9.-]+(:\d+)?/?|)"
       R"((arn:aws|/subscriptions/|projects/|(vpc|subnet|sg|ami|i|vol|eni|rtb|igw|nat|snap)-[0-9a-f]{8})\S*)");
   return matches_whole(text, kPattern);
 }
@@ -89,6 +90,8 @@ void add_assigned_secrets(llvm::StringRef text, std::vector<std::string_view>& o
     const bool is_in_query = begin > 0 && (before[begin - 1] == '?' || before[begin - 1] == '&') &&
                              before.substr(before.find_last_of(" \n") + 1).contains("://");
     if (is_in_query) value = value.split('&').first;
+    // In a command, the next option ends it, unless it is quoted.
+    if (name.take_front(2) == "--" && value.data() == rest.data()) value = value.split(" -").first;
     const bool opens_block =
         value.empty() ? suspicion == Suspicion::Password : value.find_first_not_of("|>+-") == llvm::StringRef::npos;
     if (opens_block && text[at] == ':')
@@ -125,6 +128,8 @@ Suspicion suspicion_of_element(const Value& compound, size_t index, Suspicion ou
     for (const std::string_view label : {"name", "Name", "key", "Key"})
       if (const Value* name = compound.find(label); name != nullptr && name->kind() == ValueKind::String)
         return std::max(outer, suspicion_of(name->as_string()));
+  // Beside a version, it is mostly the name of an entry in a secret store.
+  if (key == "secret" && compound.find("version") != nullptr) return std::max(outer, Suspicion::IfRandom);
   return suspicion_of(key, outer);
 }
 
@@ -213,6 +218,7 @@ std::vector<std::string_view> secret_parts(std::string_view text) {
     if (text.find(needed) != std::string_view::npos)
       for (re2::StringPiece rest(text.data(), text.size()), found; RE2::FindAndConsume(&rest, *pattern, &found);)
         out.emplace_back(found.data(), found.size());
+  std::erase_if(out, [](std::string_view part) { return part.starts_with("{{") && is_setting_text(part); });
   std::ranges::sort(out, {}, [](std::string_view part) { return part.data(); });
   return out;
 }

@@ -18,7 +18,7 @@ resource "terraform_data" "a" {{
   provisioner "local-exec" {{ command = "echo seen=$(pwd),$(pwd -P)" }}
   provisioner "local-exec" {{
     working_dir = "linked/.."
-    command     = "echo seen=$(pwd),$(tr '\\\\0' '\\\\n' </proc/$$/environ | grep ^PWD=)"
+    command     = "echo seen=$(pwd),$(tr '\\\\0' '\\\\n' </proc/$$/environ | grep -w ^PWD)"
   }}
 }}
 output "paths" {{ value = local.paths }}
