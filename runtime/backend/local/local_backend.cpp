@@ -78,7 +78,8 @@ class LocalStore : public StateStore {
     }
     if (previous == nullptr) return error.code == 0;
     WriteOptions options;
-    options.new_mode = mode_of_new_files();
+    // It outlives the removal of a secret from the state, so it does not keep the mode that Terraform gave it.
+    options.prepare = [](int fd) { return ::fchmod(fd, S_IRUSR | S_IWUSR) == 0 || errno == EPERM; };
     return write_file_atomic(paths_.backup, *previous, options, error);
   }
 

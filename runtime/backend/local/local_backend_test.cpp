@@ -78,7 +78,7 @@ TEST_CASE("a new state gets a lineage, a serial and mode 0600; the next write ma
   CHECK(state->serial == 3);
   CHECK(slurp(dir.file("terraform.tfstate.backup")) == first);
   CHECK(mode_of(dir.file("terraform.tfstate")) == 0644);
-  CHECK(mode_of(dir.file("terraform.tfstate.backup")) == 0644);
+  CHECK(mode_of(dir.file("terraform.tfstate.backup")) == 0600);
   CHECK(diags.empty());
 }
 

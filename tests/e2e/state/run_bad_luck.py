@@ -297,7 +297,8 @@ def a_replaced_state(directory):
     expect("the next apply takes what was created into the state", answer.returncode == 0
            and "create-recovered" in answer.stderr and before <= recorded(path) == existing(path)
            and len(existing(path)) == 120 and not (path / "terraform.tfstate.journal").exists(), answer)
-    expect("modes are kept", mode(path / "terraform.tfstate") == mode(path / "terraform.tfstate.backup") == 0o640,
+    expect("the state keeps its mode, and the backup is private",
+           (mode(path / "terraform.tfstate"), mode(path / "terraform.tfstate.backup")) == (0o640, 0o600),
            oct(mode(path / "terraform.tfstate.backup")))
 
 
