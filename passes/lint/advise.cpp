@@ -13,6 +13,7 @@ void advise(const Program& program, MarkFacts& facts, SchemaSource* schemas, con
   advise_data(program, facts, schemas, diags);
   advise_providers(program, facts, diags);
   // A run finds out for itself.
+  if (!runs_next) advise_write_only(program, schemas, diags);
   if (!runs_next && traits_of(program).ir_mirrors_source) report_unknown_values(program, facts.modules, schemas, diags);
 }
 

@@ -109,12 +109,20 @@ void report_stored_secret(const Program& program, const StoredSecrets& all, cons
     notes.insert(notes.end(), obstacles_by_origin[row].begin(), obstacles_by_origin[row].end());
 
   std::string help = finding.argument ? argument_remedy(program, *finding.argument, schemas) : "";
-  if (first != nullptr) help += (help.empty() ? "" : ", and ") + origin_remedy(program, *first, schemas);
-  if (is_generated)
+  // No edit makes an argument without a write-only counterpart take an ephemeral value.
+  const bool must_stay = first != nullptr && !finding.argument &&
+                         std::ranges::count(first->uses, SecretUseKind::Stored, &SecretUse::kind) > 0;
+  if (must_stay)
+    help =
+        "an argument that gets this secret has no write-only counterpart, so encrypt the state, and limit who can read "
+        "it";
+  else if (first != nullptr)
+    help += (help.empty() ? "" : ", and ") + origin_remedy(program, *first, schemas);
+  if (is_generated && !must_stay)
     help +=
         "; this generates a new secret, so also write it to a secret store, and leave a key that encrypts data as it "
         "is";
-  if (!notes.empty()) help += "; the notes show what else has to change";
+  if (!notes.empty() && !must_stay) help += "; the notes show what else has to change";
   warning.help(std::move(help));
 
   constexpr size_t kMostNamed = 4;

@@ -150,10 +150,17 @@ def cases(parent):
 
 
 def one_warning_for_a_variable(parent):
-    for argument, code in ("password", CODE), ("password_wo", "could-be-ephemeral"):
+    for argument, wanted in ("password", [CODE]), ("password_wo", ["could-be-ephemeral", "write-only-version-missing"]):
         report = Repository(parent, SECRET_VARIABLE + database("var.secret", argument=argument)).report()
         codes = [d["code"] for d in report["diagnostics"] if d["class"] != "unchecked"]
-        expect(f"a variable in `{argument}`", codes == [code], str(codes))
+        expect(f"a variable in `{argument}`", codes == wanted, str(codes))
+
+
+def no_advice_that_cannot_be_followed(parent):
+    broker = 'resource "aws_mq_broker" "b" {\n' + block("user", password=RESULT) + "}\n"
+    found = str(Repository(parent, PASSWORD + broker).report()["diagnostics"])
+    expect("an argument without a write-only counterpart",
+           "encrypt the state" in found and "generates a new" not in found, found)
 
 
 def given_schemas(parent):
@@ -254,7 +261,7 @@ def limits(parent):
 
 def body(parent):
     for test in (cases, one_warning_for_a_variable, given_schemas, specification, runs_are_silent, generated_flows,
-                 limits):
+                 limits, no_advice_that_cannot_be_followed):
         test(parent)
 
 

@@ -105,6 +105,10 @@ def unsafe_fixes(root):
                          {"main.tf": (output % ("  sensitive = true\n", "    ")).replace("\n", "\r\n")},
                          "-fix=sensitive-in-output")
     expect("it says what follows", "warning: The output is hidden" in answer.stderr, answer)
+    call = {"main.tf": 'variable "v" { ephemeral = true }\nmodule "m" {\n  source = "./m"\n  v      = var.v\n}\n'}
+    variable = 'variable "v" {\n%s  nullable  = false\n}\n'
+    fixes_to(root, "a module's variable", call | {"m/main.tf": variable % ""},
+             call | {"m/main.tf": variable % "  ephemeral = true\n"}, "-fix=ephemeral-in-argument")
     stays(root, "an unknown id", {"main.tf": UNUSED}, "unknown diagnostic `nope`", "-fix=unused-local,nope")
     stays(root, "an id without a fix", {"main.tf": UNUSED}, "has no fix", "-fix=unused-variable")
 

@@ -157,10 +157,11 @@ std::string render_text(const Terminal& t, const driver::Finding& d) {
     return out + fmt::format("{} {} {}: preview it with `pravoc check -diff -fix=secret-in-state{}`\n", gutter, mark,
                              t.paint(Style::Add, "fix"),
                              d.location.path.find('/') == std::string::npos ? "" : " ./...");
+  const std::string option = d.kind.has(diag::kFixById) ? fmt::format(" (`check -fix={}`)", diagnostic_id(d.kind)) : "";
   for (const driver::FindingEdit& fix : d.fixes)
-    out += fmt::format(
-        "{} {} {}: {}\n", gutter, mark, t.paint(Style::Add, "fix"),
-        wrap_text(fmt::format("{}: {}", place_text(fix.location), printable(fix.description)), margin + 8, t.width()));
+    out += fmt::format("{} {} {}: {}\n", gutter, mark, t.paint(Style::Add, "fix"),
+                       wrap_text(fmt::format("{}: {}{}", place_text(fix.location), printable(fix.description), option),
+                                 margin + 8, t.width()));
   return out;
 }
 
