@@ -6,6 +6,12 @@
 
 namespace pravo::runtime {
 
+bool Plan::shows_values() const {
+  return !drift.empty() || !invocations.empty() || !preflight.checks.empty() ||
+         std::ranges::any_of(changes, &InstanceChange::is_news) ||
+         std::ranges::any_of(outputs, [](const OutputChange& output) { return output.action != Action::NoOp; });
+}
+
 bool Plan::applyable() const {
   if (errored) return false;
   if (!invocations.empty()) return true;

@@ -24,6 +24,8 @@ struct PlanVariable {
   std::string name;
   Value value;  // of the declared type, with its sensitive mark
   Value shown;  // as the user gave it, which is what Terraform's JSON shows
+  enum class Source : uint8_t { Default, Implicit, Option };  // Implicit: the environment or an automatic file
+  Source source = Source::Default;
 };
 
 // Configuration for an object that is imported and has none yet.
@@ -47,6 +49,9 @@ struct PlannedFile {
   std::string digest;              // of the contents; "none" where there is no file
   std::vector<std::string> names;  // of a listing
   bool sensitive = false;          // the path is
+  // These are not saved.
+  bool is_template = false;
+  std::set<std::pair<uint32_t, uint32_t>> sites{};  // as CallSite
 };
 
 struct SecretFlow;
@@ -100,8 +105,11 @@ struct Plan {
   unsigned round = 1;  // of a staged apply; not saved
   std::vector<CheckRecord> checks;
   PreflightResults preflight;
-  std::vector<std::string> hidden_outputs;  // as in RunContext
-  std::vector<std::string> same_endpoints;  // provider configurations that satisfy has_same_endpoint()
+  std::vector<std::string> hidden_outputs;              // as in RunContext
+  std::vector<std::string> same_endpoints;              // provider configurations that satisfy has_same_endpoint()
+  std::map<std::string, std::string> server_variables;  // as ServerVariables
+  std::map<std::string, std::string> server_arguments;  // of the provider blocks that read no resource
+  std::map<std::string, std::string> partly_sent;  // variable_digest() of those that only some recipients get again
   // In a plan of several roots: hash_of_server() for each provider instance that has one. It is not saved.
   std::map<std::string, size_t> servers;
   // Those that may come out differently at apply, as when they read files: by address of the resource or module call.
@@ -112,11 +120,13 @@ struct Plan {
   // be secret, so a saved plan has none.
   std::map<std::pair<std::string, InstId>, Value> promised_outputs;
   std::vector<PlannedFile> files;
+  std::vector<PlannedFile> all_files;  // not saved: with PlanOptions::traces_secrets, also those that may change
   ReviewRecord review;
   DestroyPolicy policy;                              // not saved
   std::map<InstanceAddress, DestroyOrigin> origins;  // not saved
-  std::shared_ptr<SecretFlow> secret_flow;           // where PlanOptions ask for it; not saved
-  std::shared_ptr<SecretFlow> declared_flow;         // of declared sources alone, if one has lost its mark; not saved
+  std::shared_ptr<SecretFlow> secret_flow;           // null if the plan needs no trace; not saved
+  // Not saved: the nodes of the ephemeral resources that reach the write-only arguments of each planned instance.
+  std::map<InstanceAddress, std::set<uint32_t>> ephemeral_inputs;
   // The attributes that the changes refer to, for drift_to_tell(). If this is unset, any attribute may be one.
   std::optional<std::vector<RelevantAttribute>> relevant;
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it
@@ -149,6 +159,8 @@ struct Plan {
   bool is_invoke() const { return !targets.empty() && targets[0].mode == ResourceMode::Action; }
   // Whether there is anything to do.
   bool applyable() const;
+  // Whether its text or its comment may have a value.
+  bool shows_values() const;
 };
 
 // The object of the prior state that a change is about; null if there is none.

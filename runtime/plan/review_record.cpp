@@ -27,18 +27,6 @@ void append_texts_if_any(std::string& out, std::string_view name, const std::vec
     append_review_list(out, name, texts, [&](const std::string& text) { append_json_string(out, text, false); });
 }
 
-void append_redacted(std::string& out, const std::string& prefix, const Redactions& redactions) {
-  append_review_list(out, prefix + "values", redactions.values, [&](const auto& entry) {
-    append_json_string(out += R"({"of":)", entry.first, false);
-    append_value(out += R"(,"before":)", entry.second.first);
-    append_value(out += R"(,"after":)", entry.second.second);
-    out += '}';
-  });
-  append_review_list(out, prefix + "texts", redactions.texts, [&](const auto& entry) {
-    out += format_text_fields({{"of", entry.first}, {"shown", entry.second}});
-  });
-}
-
 std::map<std::string, std::string> read_review_texts(JsonReader& reader) {
   std::map<std::string, std::string> out;
   read_members(reader, [&](std::string_view key) { out[std::string(key)] = read_text(reader); });
@@ -102,9 +90,15 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
                                {"address", one.address},
                                {"help", one.help}});
   });
-  append_redacted(out, "", redactions);
-  if (!record.in_text.values.empty() || !record.in_text.texts.empty())
-    append_redacted(out, "declared_", record.in_text);
+  append_review_list(out, "values", redactions.values, [&](const auto& entry) {
+    append_json_string(out += R"({"of":)", entry.first, false);
+    append_value(out += R"(,"before":)", entry.second.first);
+    append_value(out += R"(,"after":)", entry.second.second);
+    out += '}';
+  });
+  append_review_list(out, "texts", redactions.texts, [&](const auto& entry) {
+    out += format_text_fields({{"of", entry.first}, {"shown", entry.second}});
+  });
   append_texts_if_any(out, "unmarked_secrets", record.unmarked_secrets);
   append_texts_if_any(out, "secret_provisioners", record.secret_provisioners);
   if (record.hidden)
@@ -139,7 +133,6 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
   redactions.is_present = true;
   bool has_hazards = false;
   read_members(reader, [&](std::string_view key) {
-    Redactions& of_view = key.starts_with("declared_") ? record.in_text : redactions;
     if (key == "root") {
       record.root = read_text(reader);
     } else if (key == "secrets" || key == "old_values") {
@@ -151,12 +144,12 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
                                    one["severity"] == "error" ? Severity::Error : Severity::Warning, one["place"],
                                    one["address"], one["help"]});
       });
-    } else if (key == "values" || key == "declared_values") {
-      read_elements(reader, [&] { read_redacted_values(reader, shapes, of_view); });
-    } else if (key == "texts" || key == "declared_texts") {
+    } else if (key == "values") {
+      read_elements(reader, [&] { read_redacted_values(reader, shapes, redactions); });
+    } else if (key == "texts") {
       read_elements(reader, [&] {
         auto one = read_review_texts(reader);
-        of_view.texts.emplace(one["of"], one["shown"]);
+        redactions.texts.emplace(one["of"], one["shown"]);
       });
     } else if (key == "hidden") {
       std::map<std::string, std::string>& hidden = record.hidden.emplace();

@@ -27,7 +27,7 @@ struct PlanFinding {
   std::string text() const;
 };
 
-// What a view shows in place of the plan's own values and texts.
+// What people are shown in place of the plan's own values and texts.
 struct Redactions {
   bool is_present = false;                                // false in a plan of an earlier release
   std::map<std::string, std::pair<Value, Value>> values;  // before and after, by the kind and address of a change
@@ -39,15 +39,12 @@ struct Redactions {
 };
 
 inline constexpr std::string_view kNothingHidden = "{}";
-// In a record, beside the attributes: the names of those that hold a declared secret without its mark.
-inline constexpr std::string_view kDeclaredMember = "[declared]";
 
 struct ReviewRecord {
   std::string root;  // "./live/app" below the top of a repository, and otherwise the name of its directory
   std::vector<PlanFinding> findings;
   Redactions redactions;
-  Redactions in_text;  // for the text of `plan` and `apply`, which hides only what comes from declared sources
-  std::vector<std::string> unmarked_secrets;     // what that hides, for the messages of the apply
+  std::vector<std::string> unmarked_secrets;     // what those hide, for the messages of the apply
   std::vector<std::string> secret_provisioners;  // as in SecretFlow
   // What the apply stores as InstanceObject::hidden, by address or "output NAME", unless nothing is hidden. Nothing in
   // a plan whose secrets were not traced.

@@ -8,8 +8,6 @@
 #include "ir/value/json_codec.h"
 #include "passes/analysis/secret_classifier.h"
 #include "runtime/plan/review_record.h"
-#include "runtime/redact/secret_copies.h"
-#include "runtime/redact/secret_filter.h"
 
 namespace pravo::runtime {
 
@@ -45,22 +43,16 @@ Value parts_of_outline(const Value& outline) {
   return Value::tuple(std::move(lines));
 }
 
-Value parse_record(std::string_view stored, bool with_guesses) {
-  const Value record = json_document(stored);
-  if (with_guesses || record.is_null()) return parts_of_outline(record);
-  // A record may be a list of records.
-  std::vector<Value> declared;
-  record.walk([&](std::span<const PathStep>, const Value& part) {
-    if (part.kind() != ValueKind::Object) return true;
-    const Value* names = part.find(kDeclaredMember);
-    for (size_t i = 0; names != nullptr && names->is_compound() && i < names->length(); ++i) {
-      const std::string name = scalar_text(names->element(i));
-      const Value* shown = part.find(name);
-      declared.push_back(Value::object({{Str(name), shown != nullptr ? *shown : Value::string(kWithheldText)}}));
-    }
-    return false;
+Value parse_record(std::string_view stored) { return parts_of_outline(json_document(stored)); }
+
+Value with_recorded_secrets(const Value& value, std::string_view stored) {
+  const Value record = parse_record(stored);
+  if (!any(record.deep_marks())) return value;
+  TextSet shown{""};
+  add_unmarked_texts(record, shown);
+  return value.transform([&](std::span<const PathStep>, const Value& part) {
+    return shown.contains(scalar_text(part)) ? part : part.with_marks(MarkSet::Sensitive);
   });
-  return parts_of_outline(Value::tuple(std::move(declared)));
 }
 
 void add_unmarked_texts(const Value& value, TextSet& out) {
@@ -76,19 +68,7 @@ void add_unmarked_texts(const Value& value, TextSet& out) {
     for (const llvm::StringRef line : llvm::split(text, "\n")) out.emplace(line);
 }
 
-bool hides_declared(std::string_view stored) { return stored.find(kDeclaredMember) != std::string_view::npos; }
-
-bool repeats_own_secret(const Value& object) {
-  if (!any(object.deep_marks())) return false;
-  const SecretCopies secrets(kRepeated, secret_texts({&object, 1}));
-  bool repeats = false;
-  object.walk([&](std::span<const PathStep>, const Value& part) {
-    if (repeats || secrets.empty() || any(part.marks())) return false;
-    repeats = secrets.is_in(scalar_text(part));
-    return true;
-  });
-  return repeats;
-}
+bool hides_something(std::string_view stored) { return stored.size() > kNothingHidden.size(); }
 
 std::string without_secret_parts(std::string_view text) {
   std::string out;

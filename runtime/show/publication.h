@@ -1,4 +1,4 @@
-// Finds what each view hides of a plan (docs/reference/secrets.md#what-is-published).
+// Finds what people may not see of a plan (docs/reference/secrets.md#what-is-published).
 #pragma once
 
 #include "runtime/plan/plan.h"
@@ -22,10 +22,10 @@ class MessageRedactor {
   SecretFilter filter_{kUncertain};
 };
 
-// Fills in ReviewRecord::in_text and `unmarked_secrets`, and starts `hidden`.
-void redact_text(Plan& plan, provider::Registry& providers);
-// Completes `hidden`, and fills in `redactions` if the plan is reviewed. The flow gets the old secrets.
-void find_redactions(Plan& plan, SecretFlow& flow, provider::Registry& providers, bool is_reviewed = true);
+// Fills in `redactions`, `hidden` and the secrets for the apply in ReviewRecord. The flow gets the old secrets.
+void find_redactions(Plan& plan, provider::Registry& providers);
+// The instance keys of an object that its record hides.
+std::vector<std::string> recorded_secret_keys(const InstanceAddress& address, std::string_view record);
 // For the diagnostics of the plan or of its apply.
 void hide_unmarked_secrets(const Plan& plan, Diagnostics& diags);
 

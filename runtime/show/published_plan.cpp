@@ -8,24 +8,15 @@
 
 namespace pravo::runtime {
 
-namespace {
-
-// A plan that is not saved has no review, so its summary hides what its text hides.
-const Redactions& redactions_of(const ReviewRecord& review, View view) {
+PublishedPlan::PublishedPlan(const Plan& plan, View view) : plan_(plan), redactions_(&plan.review.redactions) {
   static const Redactions kNone;
-  if (view == View::Sensitive) return kNone;
-  return view == View::Review && review.redactions.is_present ? review.redactions : review.in_text;
+  if (view == View::Sensitive) redactions_ = &kNone;
 }
 
-}  // namespace
-
-PublishedPlan::PublishedPlan(const Plan& plan, View view)
-    : plan_(plan), redactions_(redactions_of(plan.review, view)) {}
-
 InstanceChange PublishedPlan::shown(InstanceChange change, bool is_drift) const {
-  if (change.is_import() && redactions_.texts.contains(change.import.text()))
+  if (change.is_import() && redactions_->texts.contains(change.import.text()))
     change.import = {message(change.import.text()), Value()};
-  const auto& values = redactions_.values;
+  const auto& values = redactions_->values;
   const auto found = values.empty() ? values.end() : values.find(redaction_key(change, is_drift));
   if (found == values.end()) return change;
   auto [before, after] = found->second;
@@ -42,7 +33,7 @@ InstanceChange PublishedPlan::shown(InstanceChange change, bool is_drift) const 
 }
 
 OutputChange PublishedPlan::shown(OutputChange change) const {
-  if (const auto found = redactions_.values.find(redaction_key(change)); found != redactions_.values.end()) {
+  if (const auto found = redactions_->values.find(redaction_key(change)); found != redactions_->values.end()) {
     change.before = found->second.first.element(0);
     change.after = found->second.second.element(0);
   }
@@ -50,13 +41,13 @@ OutputChange PublishedPlan::shown(OutputChange change) const {
 }
 
 Value PublishedPlan::config_of(const ActionInvocation& invocation) const {
-  const auto found = redactions_.values.find(redaction_key(plan_, invocation));
-  return found == redactions_.values.end() ? invocation.config : found->second.second;
+  const auto found = redactions_->values.find(redaction_key(plan_, invocation));
+  return found == redactions_->values.end() ? invocation.config : found->second.second;
 }
 
 std::string PublishedPlan::message(const std::string& text) const {
-  const auto found = redactions_.texts.find(text);
-  return found == redactions_.texts.end() ? text : found->second;
+  const auto found = redactions_->texts.find(text);
+  return found == redactions_->texts.end() ? text : found->second;
 }
 
 std::string redaction_key(const InstanceChange& change, bool is_drift) {

@@ -1,4 +1,4 @@
-// A plan as one view may show it. Every renderer of values takes this type, so no view can forget to redact
+// A plan as people may see it. Every renderer of values takes this type, so no view can forget to redact
 // (docs/reference/secrets.md#what-is-published).
 #pragma once
 
@@ -7,8 +7,7 @@
 namespace pravo::runtime {
 
 enum class View : uint8_t {
-  Review,     // comments, pages, summaries, previews and change sets
-  Text,       // of `plan`, `apply` and `show`, which hides only what comes from declared sources
+  Review,     // every text, comment and page
   Sensitive,  // -show-sensitive
 };
 
@@ -21,18 +20,18 @@ class PublishedPlan {
 
   // For actions and counts. Its values, messages and addresses must pass the functions below.
   const Plan& whole() const { return plan_; }
-  const Redactions& redactions() const { return redactions_; }
+  const Redactions& redactions() const { return *redactions_; }
 
   InstanceChange shown(InstanceChange change, bool is_drift = false) const;
   OutputChange shown(OutputChange change) const;
   Value config_of(const ActionInvocation& invocation) const;
   // Of a pre-flight check or a condition, or the id of an import.
   std::string message(const std::string& text) const;
-  std::string without_keys(std::string text) const { return runtime::without_keys(std::move(text), redactions_.keys); }
+  std::string without_keys(std::string text) const { return runtime::without_keys(std::move(text), redactions_->keys); }
 
  private:
   const Plan& plan_;
-  const Redactions& redactions_;
+  const Redactions* redactions_;
 };
 
 // In Redactions::values.

@@ -1,8 +1,11 @@
 #include "runtime/show/value_redactor.h"
 
 #include <algorithm>
+#include <array>
+#include <cctype>
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
 #include <llvm/ADT/StringExtras.h>
 
 #include "ir/base/trim.h"
@@ -54,10 +57,10 @@ bool is_digest_attribute(llvm::StringRef name, const Value& value) {
          (name == "id" && text.size() >= kSha1 && llvm::all_of(text, llvm::isHexDigit));
 }
 
-// What tells a reviewer which object it is.
-bool identifies_object(std::string_view attribute) {
-  return attribute == "id" || attribute == "arn" || attribute == "bucket" || attribute == "identifier" ||
-         attribute.ends_with("name") || attribute.starts_with("tags") || attribute.ends_with("labels");
+// Such an argument takes any text, so a secret in it may have no name or shape that tells.
+bool takes_any_text(std::string_view attribute) {
+  return passes::names_script(attribute) || attribute.starts_with("content") || attribute.starts_with("triggers") ||
+         llvm::is_contained(std::array<std::string_view, 5>{"data", "input", "keepers", "output", "value"}, attribute);
 }
 
 // Anything but a single word or an id.
@@ -102,7 +105,7 @@ ValueRedactor::ValueRedactor(const PlanSecrets& secrets, Change change)
 
 // The configuration or the record says where the secrets are in them, as it does for guessed ones.
 Value ValueRedactor::with_open_documents(const Value& side, bool is_old) {
-  if (!guesses_ || !has_secrets_ || !any(side.deep_marks()) || (is_old && change_.record.is_null())) return side;
+  if (!has_secrets_ || !any(side.deep_marks()) || (is_old && change_.record.is_null())) return side;
   return side.transform([&](std::span<const PathStep> path, const Value& part) {
     if (!any(part.marks()) || path.empty() || (part.kind() != ValueKind::String && !part.is_unknown())) return part;
     Place place = at_attribute(path[0].name, is_old);
@@ -182,18 +185,18 @@ Value ValueRedactor::attribute(const Value& object, size_t index, Place place) {
       !configured_.contains(scalar_text(object.element(index))))
     place.suspicion = passes::Suspicion::Token;
   const SchemaAttribute* schema = change_.schema == nullptr ? nullptr : change_.schema->block.attribute(name);
-  is_vouched_ = (place.is_old && change_.is_unchanged && schema != nullptr && !schema->computed) ||
-                (!guesses_ && identifies_object(name));
-  const bool is_blind_destroy = change_.record.is_null() && change_.after.is_null() && !change_.type.empty();
-  place.is_doubted = is_blind_destroy ? !identifies_object(name) : change_.is_foreign && passes::names_script(name);
+  is_vouched_ = place.is_old && change_.is_unchanged && schema != nullptr && !schema->computed;
+  const Value* argument = change_.config.is_keyed() ? change_.config.find(name) : nullptr;
+  const bool has_no_source = change_.config.is_null() || (argument != nullptr && !argument->is_wholly_known());
+  const bool is_blind_destroy =
+      change_.record.is_null() && change_.after.is_null() && !change_.type.empty() && has_no_source;
+  place.is_doubted = is_blind_destroy ? takes_any_text(name) : change_.is_foreign && passes::names_script(name);
   const Value* planned = change_.after.is_keyed() ? change_.after.find(name) : nullptr;
   place.is_doubted |=
       change_.record.is_null() && planned != nullptr && planned->is_null() && !secrets_.flow.secrets.empty();
   beside_.clear();
   for (const Value* given : place.given) add_unmarked_texts(*given, beside_);
-  if (const Value* argument = change_.config.is_keyed() ? change_.config.find(name) : nullptr;
-      argument != nullptr && place.is_old && !place.given.empty())
-    add_unmarked_texts(*argument, beside_);
+  if (argument != nullptr && place.is_old && !place.given.empty()) add_unmarked_texts(*argument, beside_);
   return part(object.element(index), place);
 }
 
@@ -232,7 +235,7 @@ bool ValueRedactor::is_public(std::string_view text, const Place& place) const {
                              : beside_.contains(text) && std::ranges::count(change_.received, text, &Str::view) == 0;
 }
 
-// Only a plan that is published has `holds_declared`, and the record must not depend on that.
+// The record must not depend on the other objects of the plan.
 bool ValueRedactor::holds_secret(std::string_view text) const {
   return own_.find(text) != nullptr || (!is_recording_ && !is_vouched_ && secrets_.holds_declared(text));
 }
@@ -245,10 +248,8 @@ bool ValueRedactor::is_copy(std::string_view text) const {
 
 Value ValueRedactor::scalar(const Value& value, Place place) {
   const std::string text = scalar_text(value);
-  if (trim(text).empty() || (secrets_.flow.released.contains(text) && (guesses_ || !secrets_.holds_declared(text))))
-    return value;
-  if (guesses_ && passes::is_named_secret(value, place.suspicion)) return withhold(value, place);
-  place.is_doubted &= guesses_;
+  if (trim(text).empty() || text == trim(kDecodedLine) || secrets_.flow.released.contains(text)) return value;
+  if (passes::is_named_secret(value, place.suspicion)) return withhold(value, place);
   if (std::optional<Value> script = decoded(value, place)) return *script;
   const bool is_given = is_public(text, place);
   if (place.given.empty()) place.is_old &= !is_given && !kept_.contains(text);
@@ -261,21 +262,23 @@ Value ValueRedactor::scalar(const Value& value, Place place) {
     return is_given || !holds_secret(text) ? value : withhold(value, place);
   }
   if (!is_given) return place.given.empty() ? outside_secret_places(value, place) : in_secret_place(value, place);
-  const std::string by_shape = guesses_ ? without_secret_parts(text) : text;
+  const std::string by_shape = without_secret_parts(text);
   return by_shape == text ? value : withhold(value, place, by_shape);
 }
 
 // Nothing unless it is an encoded script, or encodes a secret.
 std::optional<Value> ValueRedactor::decoded(const Value& value, const Place& place) {
   const std::string text = value.kind() == ValueKind::String ? decoded_text(value.as_string()) : "";
-  if (text.find('\n') == std::string::npos) {
-    if (text.empty() || !guesses_ || passes::secret_parts(text).empty()) return std::nullopt;
+  // A line of a certificate may decode to a line break among other control characters.
+  const auto is_control = [](unsigned char c) { return c < ' ' && std::isspace(c) == 0; };
+  if (text.find('\n') == std::string::npos || std::ranges::any_of(text, is_control)) {
+    if (text.empty() || passes::secret_parts(text).empty()) return std::nullopt;
     return withhold(value, place);
   }
   const Value script = Value::string(std::string(kDecodedLine) + text);
   if (is_public(value.as_string(), place)) add_unmarked_texts(script, place.given.empty() ? configured_ : beside_);
   const Value shown = scalar(script, place);
-  return (is_recording_ || !guesses_) && shown.equals_raw(script) ? value : shown;
+  return is_recording_ && shown.equals_raw(script) ? value : shown;
 }
 
 // The longest outline that fits says what may be shown.
@@ -294,9 +297,8 @@ Value ValueRedactor::in_secret_place(const Value& value, const Place& place) {
 // A text that the configuration does not give: an old one, or one that a provider has computed.
 Value ValueRedactor::outside_secret_places(const Value& value, const Place& place) {
   const std::string text = scalar_text(value);
-  if (is_copy(text) || (guesses_ && !passes::secret_parts(text).empty())) return withhold(value, place);
-  if (!guesses_ || !place.is_old || value.kind() != ValueKind::String || passes::is_identifier_text(trim(text)))
-    return value;
+  if (is_copy(text) || !passes::secret_parts(text).empty()) return withhold(value, place);
+  if (!place.is_old || value.kind() != ValueKind::String || passes::is_identifier_text(trim(text))) return value;
   const bool may_be_secret = place.suspicion != passes::Suspicion::Setting || change_.is_foreign;
   // Somebody may have entered it by hand since the last apply.
   if ((may_be_secret && passes::has_random_word(text)) || numbers_.contains(text)) return withhold(value, place);
@@ -322,7 +324,7 @@ std::optional<Value> ValueRedactor::document(const std::string& text, Place plac
   if (text.find('\n') == std::string::npos ||
       (!is_public(text, place) && secrets_.flow.secrets.contains(text) && !secrets_.flow.outlines.contains(text)))
     return std::nullopt;
-  const std::vector<std::string_view> shapes = passes::secret_parts(guesses_ ? std::string_view(text) : "");
+  const std::vector<std::string_view> shapes = passes::secret_parts(text);
   std::string out;
   for (const llvm::StringRef line : llvm::split(text, "\n")) {
     // Only the lines around it show that a line belongs to a private key.
@@ -340,7 +342,7 @@ std::string ValueRedactor::placeholder(std::string_view secret, const Place& pla
   if (!place.given.empty()) own_.add(Value::string(secret));
   if (is_recording_) return std::string(kWithheldText);
   const size_t number = numbers_.try_emplace(std::string(secret), numbers_.size() + 1).first->second;
-  if (place.is_old && !place.given.empty() && !change_.record.is_null()) old_secrets_.emplace(secret);
+  if (!place.given.empty() && (!place.is_old || !change_.record.is_null())) proved_.emplace(secret);
   return fmt::format("(withheld {})", number);
 }
 

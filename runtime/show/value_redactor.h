@@ -46,8 +46,8 @@ class ValueRedactor {
 
   size_t withheld() const { return numbers_.size(); }
   size_t withheld_in_doubt() const { return in_doubt_; }
-  // What the record has hidden of `before`.
-  const TextSet& old_secrets() const { return old_secrets_; }
+  // What redact() has withheld because the configuration or the record calls it a secret.
+  const TextSet& secrets() const { return proved_; }
 
  private:
   struct Place {
@@ -82,7 +82,6 @@ class ValueRedactor {
   const PlanSecrets& secrets_;
   Change change_;
   bool has_secrets_;
-  const bool guesses_ = secrets_.flow.has_guesses;
   bool is_recording_ = false;
   bool is_vouched_ = false;       // for the current attribute
   TextSet configured_;            // the texts that the configuration gives without a mark
@@ -90,7 +89,7 @@ class ValueRedactor {
   TextSet opened_;                // documents that are marked only because of a secret inside
   TextSet kept_;                  // the texts of the new side
   SecretCopies own_{kOwnObject};  // the secrets that this object has got
-  TextSet old_secrets_;
+  TextSet proved_;
   std::map<std::string, std::string, std::less<>> outlines_;  // of the texts that were withheld in a secret place
   std::map<std::string, size_t> numbers_;
   size_t in_doubt_ = 0;

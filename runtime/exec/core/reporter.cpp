@@ -33,6 +33,7 @@ std::string_view mode_words(ResourceMode mode) {
 
 Reporter::Reporter(const RunContext& context, const StateEffects& prior, Diagnostics& diags)
     : context_(context), prior_(prior), diags_(diags) {
+  for (const Value& secret : context.other_secrets) secrets_.add(secret);
   const ModuleBody& root = context.program.body(ModuleId(0));
   for (const VariableInfo& variable : root.variables) {
     const MarkSet marks = root.inst(variable.inst).marks;
@@ -53,8 +54,7 @@ void Reporter::add_provider_secrets(const std::string& provider, const SchemaBlo
     if (std::ranges::find(known, secret) == known.end()) known.push_back(std::move(secret));
 }
 
-void Reporter::add_unmarked(const Value& secret) {
-  const Value marked = secret.with_marks(MarkSet::Sensitive);
+void Reporter::add_unmarked(const Value& marked) {
   secrets_.add(marked);
   for (const Str& text : secret_texts({&marked, 1})) unmarked_.add(Value::string(text));
 }
@@ -154,7 +154,12 @@ void Reporter::started(const InstanceAddress& address, std::string_view deposed,
 void Reporter::ended(const InstanceAddress& address, std::string_view deposed, Observer::Operation operation,
                      std::string_view id, std::chrono::steady_clock::time_point since, bool good) const {
   if (context_.observer == nullptr) return;
-  if (unmarked_.is_in(id)) id = {};
+  // The id of a data source may be its URL, and a plan reads it before it traces its secrets.
+  if (operation == Observer::Operation::Read && !id.empty() && !likely_ && context_.likely_secrets) {
+    likely_.emplace(kRepeated);
+    for (const Value& secret : context_.likely_secrets()) likely_->add(secret);
+  }
+  if (unmarked_.is_in(id) || (likely_ && likely_->is_in(id))) id = {};
   Observer::Event event{address, deposed, operation, id, std::chrono::steady_clock::now() - since};
   if (good)
     context_.observer->completed(event);

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -26,8 +27,8 @@ class Reporter {
   KnownSecrets& secrets() { return secrets_; }
   // The marked parts of a provider's configuration, which any of its messages may quote.
   void add_provider_secrets(const std::string& provider, const SchemaBlock& schema, const Value& config);
-  // A declared secret that has lost its mark, such as an output of another state.
-  void add_unmarked(const Value& secret);
+  // Its marked parts are secrets that the run has without marks, such as the outputs of another state.
+  void add_unmarked(const Value& marked);
   EchoGuard guard_for(const std::string& provider, const Value& config);
 
   // Reports a provider's messages, also redacting what is marked in `secrets`. `what` goes in front of errors. Returns
@@ -61,6 +62,7 @@ class Reporter {
   std::vector<Str> provider_secrets_;
   std::vector<Str> provider_texts_;
   SecretCopies unmarked_{kRepeated};
+  mutable std::optional<SecretCopies> likely_;                 // among the inputs
   std::map<std::string, std::vector<Str>> provisioner_texts_;  // by address
   std::map<std::string, std::vector<Str>> credentials_;        // by provider: what none of its results may hold
   std::map<std::string, std::vector<Str>> published_;          // by provider: the public texts of its configurations

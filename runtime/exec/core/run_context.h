@@ -59,10 +59,10 @@ struct ProviderMetaBlock {
   SourceRange header;
 };
 
-// Everything that plan and apply have in common.
 // Its value keys the digests of write-only arguments. No provider or provisioner gets it.
 inline constexpr std::string_view kWriteOnlyKeyVariable = "PRAVO_WRITE_ONLY_KEY";
 
+// Everything that plan and apply have in common.
 struct RunContext {
   explicit RunContext(const Program& p) : program(p) {}
 
@@ -98,9 +98,11 @@ struct RunContext {
   const PreflightSettings* preflight = nullptr;  // null: no pre-flight checks
   TestDoubles* doubles = nullptr;                // the mocks and overrides of a test run; null outside tests
   const TestHooks* test = nullptr;               // null outside tests
-  std::shared_ptr<const passes::SecretSources> secret_sources;  // for PlanOptions::traces_secrets; may be null
-  // Computes those for a run that lacks them; may be empty.
-  std::function<std::shared_ptr<const passes::SecretSources>()> find_secret_sources;
+  // Computed when first needed. Empty in a run that nobody is shown.
+  std::function<const passes::SecretSources&()> secret_sources;
+  bool shows_sensitive = false;                 // what has no mark is not hidden
+  std::vector<Value> other_secrets;             // that child processes may print, such as the passphrase of the state
+  std::function<std::string()> write_only_key;  // of an encrypted state; it may be empty, and so may its result
   std::function<std::vector<Value>()> likely_secrets;  // among the inputs, for the log; may be empty
   std::function<std::string(SourceRange)> locate;      // "main.tf:3"; may be empty
   // The address that a module's `required_providers` gives a name, or "". Without it, templates cannot call providers.
@@ -136,8 +138,8 @@ struct PlanOptions {
   bool withholds_reads = false;                 // from a provider whose configuration waits for a planned change
   UpstreamRoots* upstream = nullptr;            // in a plan of several roots, which is never applied
   preflight::MemberListing* listing = nullptr;  // takes the place of the pre-flight checks
-  bool traces_secrets = false;                  // for Plan::secret_flow
-  bool records_secrets = false;  // the same, for a plan that is only applied: it needs no flow without a source
+  bool traces_secrets = false;                  // Plan::secret_flow is needed, even if nothing is shown
+  bool records_secrets = false;                 // the plan is applied, and so needs it unless there is no source
   // For that flow: the sensitive outputs of other roots that reach this one through Terragrunt, and by root variable
   // the texts that are made from them. The unknown parts of such a variable count too.
   std::vector<Value> foreign_secrets;

@@ -59,6 +59,8 @@ def transcript(row, form, program, base, environment):
     dialect = {"PRAVO_DIALECT": "opentofu"} if row.peer == "tofu" else {}
     project = Project(tempfile.mkdtemp(dir=base), files, program, environment | dialect | {"TF_INPUT": "0"})
     (project.path / "cloud").mkdir()
+    with (project.path / "pravoc.hcl").open("a") as settings:
+        settings.write('\npublic_names = ["secret"]\n')  # of `depot_kind`, which many rows print
     installs = re.search("module|backend|depot|fake|safe|ledger", "".join(files.values()))
     text = ""
     for command in ["init"] * bool(installs) + row.commands.split("; "):

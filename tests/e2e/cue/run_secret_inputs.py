@@ -43,13 +43,14 @@ class SecretInputs(ProjectCase):
 
     def test_an_input_is_judged_by_its_variable(self):
         self.says("check -all", "secret-stays-in-state")
-        self.assertIn(SECRET, self.out("plan", "-out=saved"))
+        self.assertNotIn(SECRET, self.out("plan", "-out=saved"))
         self.assertIn('"start (withheld 1)"', self.out("show", "-markdown", "saved"))
 
     def test_an_optional_secret_is_null(self):
         text = ('package estate\nimport ("pravo.dev/pravo", "pravo.dev/providers/hashicorp/safe")\n'
                 '$safe: safe.#Provider\ngiven: pravo.#SecretEnv & {name: "NEW", optional: %s}\n'
-                "item: $safe.#Resource.safe_item & {if given.value != null {secret_wo: given.value}}\n")
+                "item: $safe.#Resource.safe_item & {if given.value != null {secret_wo: given.value}}\n"
+                "item: secret_wo_version: 1\n")
         self.write("main.cue", text % "false")
         self.pravoc("init")
         self.fails_with("is not set", "plan")

@@ -43,6 +43,7 @@ resource "terraform_data" "keyed" {
 STEPS = [
     (["apply", "-auto-approve", "-var=n=N"], "Apply complete! Resources: M added, 0 changed, 0 destroyed"),
     (["plan", "-var=n=N"], "No changes"),
+    (["show"], "triggers_replace = 1"),
     (["apply", "-auto-approve", "-var=n=N", "-var=t=2"], "Apply complete! Resources: M added, 0 changed, M destroyed"),
     (["apply", "-auto-approve", "-var=n=N", "-var=t=2", "-var=first=true"],
      "Apply complete! Resources: 0 added, 0 changed, N destroyed"),

@@ -34,7 +34,7 @@ class Documents(Case):
             comment = self.comment(MOVE, "-var=word=mormat rotated")
             self.assertRegex(comment, "(?s)staging.internal.*production.internal", value)
             self.assertNotIn(self.instances("p")[0]["attributes"]["result"], comment)
-            self.assertNotIn("production.internal", self.out("show", "saved"))
+            self.assertRegex(self.out("show", "saved"), "(?s)staging.internal.*production.internal")
             self.write(VARIABLES)
             self.assertIn("staging.internal", self.comment())
 

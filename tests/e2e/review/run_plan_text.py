@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The text of a run hides declared secrets that have lost their marks, and nothing that is only guessed."""
+"""The text of a run hides what a comment hides: secrets that have lost their marks, and likely ones."""
 import unittest
 
 from plans import data
@@ -30,29 +30,66 @@ class PlanText(ProjectCase):
         self.hides("plan -out=saved", '"(withheld 1) at public-host"', "-show-sensitive shows them")
         for command in ("plan -show-sensitive", "show -show-sensitive saved", "show -json saved"):
             self.says(command, f"{SECRET} at public-host")
-        self.hides("apply saved", "o = <sensitive>")
+        self.hides("apply saved", 'o = "(withheld 1)"')
         self.says("output", SECRET)
         self.assertEqual(self.instances("a")[0]["sensitive_attributes"], [])
         self.hides("apply -auto-approve", "No changes.")
         self.hides("destroy -auto-approve", "at public-host")
 
-    def test_audit_says_that_it_misses_the_secrets_of_another_root(self):
-        self.write("db/main.tf", block('output "password"', f'value = sensitive("{SECRET}")', "sensitive = true"))
-        self.write("app/main.tf", reader("../db") + data("a", "input = local.up.password"))
-        self.apply(cwd="db")
-        self.says("plan -out=saved", cwd="app")
-        self.says("apply saved", cwd="app")
-        for command in ("audit -strict", "audit saved", "audit terraform.tfstate"):
-            self.hides(command, "misses any secret", "`pravoc check ./...`", cwd="app")
-        self.assertEqual(self.json("audit", "-json", cwd="app")["secrets"], [])
-        self.says("check ./...", "[secret-from-other-state]")
-        self.assertNotIn("misses", self.says("audit", cwd="db"))
+    def test_a_guess_is_named_and_can_be_corrected(self):
+        self.write('variable "db_password" {}\n' + data(
+            "a", 'input = "app ${var.db_password} db"',
+            block('provisioner "local-exec"', 'command = "echo $P | rev"', "environment = { P = var.db_password }")))
+        self.environment["TF_VAR_db_password"] = SECRET
+        for command in ("plan", "plan -out=saved", "show saved"):
+            self.hides(command, '"app (withheld 1) db"', "Taken for secrets: `db_password`")
+        self.assertNotIn(SECRET[::-1], self.says("apply saved", "output hidden"))
+        self.says("apply -auto-approve -show-sensitive -replace=terraform_data.a", SECRET, SECRET[::-1])
+        self.write("a.tftest.hcl", block('run "a"', "command = plan") + block('run "b"'))
+        self.hides("test -verbose", '"app (withheld 1) db"')
+        self.write("pravoc.hcl", 'public_names = ["db_password"]')
+        for command in ("plan -state=new.tfstate", "test -verbose"):
+            self.says(command, SECRET)
 
-    def test_a_guess_and_a_released_value_are_shown(self):
-        self.write(reader("up") + 'locals { password = "only-guessed" }\n' +
-                   data("a", "input = [local.password, nonsensitive(local.up.x)]"))
-        for command in ("apply", "destroy"):
-            self.assertNotIn("withheld", self.says(f"{command} -auto-approve", "only-guessed", SECRET))
+    def test_a_destroy_shows_what_the_configuration_gives_in_public(self):
+        self.write('variable "db_password" { default = "%s" }\n' % SECRET + data("a", 'input = "some free text"') +
+                   data("b", 'input = "x ${var.db_password}"'))
+        self.apply()
+        self.write("terraform.tfstate", self.read("terraform.tfstate").replace("pravo_hidden", "unknown"))
+        self.hides("plan -destroy", '"some free text"', '"x (withheld 1)"')
+
+    def test_the_outputs_of_an_apply_without_changes(self):
+        self.write('variable "db_password" { default = "%s" }\n' % SECRET +
+                   'output "o" { value = "x ${var.db_password}" }')
+        self.apply()
+        self.write("terraform.tfstate", self.read("terraform.tfstate").replace("pravo_hidden", "unknown"))
+        for command in ("apply -auto-approve", "show"):
+            self.hides(command, '"x (withheld 1)"')
+
+    def test_the_options_after_a_password_are_shown(self):
+        self.write(data("a", f'input = "mysql --password={SECRET} -h db.prod"') +
+                   data("b", f"input = \"mysql --password='one -{SECRET}'\""))
+        self.hides("plan", "--password=(withheld 1) -h db.prod")
+
+    def test_a_placeholder_or_the_name_of_a_secret_is_shown(self):
+        shown = ("pg://{{username}}:{{password}}@db", "https://auth.example.com", "n8n-encryption-key")
+        self.write(data("a", 'input = { url = "%s", token = "%s", ref = { secret = "%s", version = 1 } }' % shown) +
+                   data("b", f'input = {{ secret = "{SECRET}" }}'))
+        self.hides("plan", *shown)
+
+    def test_the_id_of_a_random_string_is_its_value(self):
+        self.write(block('resource "random_string" "a"', "length = 20", "special = false"))
+        self.assertNotIn("[id=", self.says("apply -auto-approve") + self.says("plan"))
+
+    def test_a_policy_that_quotes_it(self):
+        self.write({"main.tf": reader("up") + data("a", "input = local.up.x"),
+                    "policy/p.cue": '@pravo(policy)\nresource_changes: [...{change: after: input: "other"}]\n'})
+        self.hides("plan", "[policy-refused]", code=1)
+
+    def test_an_instance_key(self):
+        self.write(reader("up") + data("a", "for_each = toset([local.up.x])"))
+        for command in ("apply", "apply", "destroy"):
+            self.hides(f"{command} -auto-approve", 'terraform_data.a["..."]')
 
     def test_a_root_that_transforms_and_passes_it_on(self):
         self.write({"middle/main.tf": reader("../up") + block(

@@ -28,13 +28,14 @@ class Published(ProjectCase):
         self.assertNotIn("marmot", (text + self.out("show", "-html", "saved")).lower())
         return text
 
-    def test_a_guess_changes_only_the_review(self):
+    def test_a_guess_changes_only_what_is_shown(self):
         self.write(PASSWORD + data("a", 'input = [issensitive(var.db_password), "pg://u:${var.db_password}@db"]') +
                    'output "o" { value = var.db_password }')
         comment = self.comment()
         for text in ('"pg://u:(withheld 1)@db"', "2 as likely secrets"):
             self.assertIn(text, comment)
-        self.assertIn(SECRET, self.out("show", "saved"))
+        self.assertNotIn(SECRET, self.out("show", "saved"))
+        self.assertIn(SECRET, self.out("show", "-show-sensitive", "saved"))
         self.pravoc("apply", "saved")
         self.assertEqual(self.instances("a")[0]["sensitive_attributes"], [])
         self.assertIs(self.instances("a")[0]["attributes"]["input"]["value"][0], False)
@@ -187,11 +188,12 @@ class Published(ProjectCase):
                 self.assertRegex(self.says(f"show {form} saved"), error)
             self.refused("plan-incomplete", "apply", "saved")
 
-    def test_a_refused_plan_warns_that_it_is_not_encrypted(self):
+    def test_a_refused_plan_is_encrypted_too(self):
         self.write({"main.tf": data("a"), "policy/p.cue": "@pravo(policy)\nerrored: true\n"})
-        self.says("plan -out=saved", "[policy-refused]", "[not-encrypted]", code=1, TF_ENCRYPTION=(
+        self.says("plan -out=saved", "[policy-refused]", code=1, TF_ENCRYPTION=(
             f'key_provider "pbkdf2" "k" {{ passphrase = "{SECRET}" }}\n'
             'method "aes_gcm" "m" { keys = key_provider.pbkdf2.k }\nstate { method = method.aes_gcm.m }\n'))
+        self.assertNotIn(b"terraform_data", (self.path / "saved").read_bytes())
 
     def test_a_failure_overwrites_no_file(self):
         self.write({"main.tf": "invalid", "notes": "kept"})

@@ -19,13 +19,15 @@ from project_case import block
 from sampling import sample_size
 
 VOLATILE = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\d{4}-\d\d-\d\dT[\d:]+Z|sha256-[\w+/=]+|"
-                      r"\[txn \w+|after \w+|in [\d.]+ m?s")
+                      r"\[txn [\w-]+|random +=.*|after \w+|in [\d.]+ m?s")
 REVIEWS = ("show -markdown saved", "show -html saved", "plan -markdown ./...")
-OUTLINES = ("show -summary saved", "plan ./...", "plan -json ./...", "check -all", "check -all -format sarif")
+TEXTS = ("plan", "show saved")
+OUTLINES = ("show -summary saved", "plan -destroy", "plan ./...", "plan -json ./...", "check -all",
+            "check -all -format sarif")
 
 
 class Terraform:
-    main, texts = "main.tf", ()
+    main = "main.tf"
     sources = ("var.db_password", "var.mail", "local.api_token", 'trimspace(file("token.txt"))')
     transforms = ("%s", "%s", "upper(%s)", "base64encode(%s)", "[for x in [%s] : x][0]")
     shapes = ('"run PUBLIC with ${SECRET}"', 'jsonencode([{ a = "PUBLIC", b = SECRET }])', '["PUBLIC", SECRET]',
@@ -48,9 +50,8 @@ class Terraform:
 
 
 class Declared(Terraform):
-    """Secrets that lose their marks in another state or in a provider. The text of a run hides these too."""
+    """Secrets that lose their marks in another state or in a provider."""
     sources = ("local.up.one", "local.up.many.a", "data.null_data_source.echo.outputs.a")
-    texts = ("plan", "show saved")
 
     @staticmethod
     def files(values, secrets):
@@ -69,7 +70,7 @@ class Declared(Terraform):
 
 
 class Specification:
-    main, texts = "main.cue", ()
+    main = "main.cue"
     sources = ("_db_password", "_secrets.mail", "_mail")
     transforms = ("%s", "%s", "strings.TrimSpace(%s)", "[for x in [%s] {x}][0]")
     shapes = ('"run PUBLIC with \\(SECRET)"', 'json.Marshal([{a: "PUBLIC", b: SECRET}])', '["PUBLIC", SECRET]',
@@ -125,14 +126,12 @@ def history(language, seed, twin):
             known = str([json.loads(planned).get(part) for part in ("resource_changes", "output_changes")])
             changed = {one for one in before ^ {public for _, _, public in blocks.values()}
                        if one in before or one in known}
-            views = {view: project.says(view) for view in REVIEWS + OUTLINES + language.texts}
+            views = {view: project.says(view) for view in REVIEWS + OUTLINES + TEXTS}
             views["editor"] = in_editor(project, language.main)
-            for view in REVIEWS + language.texts:
-                # Only a review decodes a script without a secret.
-                missing += [(seed, step, view, one) for one in changed
-                            if one not in views[view] and (view in REVIEWS or one in known)]
+            missing += [(seed, step, view, one) for view in REVIEWS + TEXTS
+                        for one in changed if one not in views[view]]
             applied = project.says("apply -parallelism=1 " + rng.choice(["saved", "-auto-approve"]))
-            for text in [*views.values(), applied if language.texts else ""]:
+            for text in [*views.values(), applied, project.says("show")]:
                 texts += VOLATILE.sub("", text.replace(directory, "")).splitlines()
     return texts, missing
 

@@ -291,7 +291,7 @@ void RuntimeRun::run(bool apply) {
   runtime::PlanResult planned = runtime::make_plan(context, providers, options_, world->state.clone(), c_.diags);
   if (planned.plan)
     c_.outputs["plan"] = runtime::whole_text([&](runtime::TextSink sink) {
-      runtime::render_plan({*planned.plan, runtime::View::Text}, {false, 100, &schemas}, sink);
+      runtime::render_plan({*planned.plan, runtime::View::Review}, {false, 100, &schemas}, sink);
     });
   take_calls();
   if (planned.ok)

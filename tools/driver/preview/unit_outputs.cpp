@@ -92,8 +92,7 @@ std::string UnitOutputs::add(const std::string& directory, const runtime::State&
   for (const auto& [name, output] : stored.outputs) {
     const Value value = output.value.without_deep_marks();
     if (output.sensitive) secrets_.push_back(value);
-    if (planned == nullptr)
-      outputs[name] = {value, output.sensitive || output.hidden.size() > runtime::kNothingHidden.size()};
+    if (planned == nullptr) outputs[name] = {value, output.sensitive || runtime::hides_something(output.hidden)};
   }
   if (planned != nullptr)
     for (const auto& [name, output] : planned->outputs) {

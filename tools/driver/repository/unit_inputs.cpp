@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <llvm/ADT/StringExtras.h>
+
 #include "frontend/hcl/parse.h"
 
 namespace pravo::repository {
@@ -51,7 +53,7 @@ class InputMerger {
         const NodeId item = tree_.child(node, i);
         const bool replaces =
             set_input((*keys)[i], from_.values.of(tree_.child(item, 1)), tree_.child(item, 0), from_.is_own);
-        add_reads(tree_.child(item, 1), {.input = (*keys)[i], .is_direct = replaces});
+        add_reads(tree_.child(item, 1), {.input = (*keys)[i], .is_direct = replaces}, true);
       }
     } else if (const Value value = from_.values.of(node); value.is_keyed()) {
       for (size_t i = 0; i < value.length(); ++i)
@@ -81,17 +83,20 @@ class InputMerger {
     input.value = Value::unknown();
     for (OutputRead& read : unit_.reads)
       if (read.input == name) {
-        read.target.clear();
+        // A deep merge joins lists, but keeps the keys of maps.
+        read.target.erase(
+            std::ranges::find_if(read.target, [](const std::string& key) { return llvm::all_of(key, llvm::isDigit); }),
+            read.target.end());
         read.is_direct = false;
       }
   }
 
-  // `read` says where the value of the node goes.
-  void add_reads(NodeId node, OutputRead read) {
+  // `read` says where the value of the node goes. `is_at_target`: no expression stands between the two.
+  void add_reads(NodeId node, OutputRead read, bool is_at_target = false) {
     if (add_reference(node, read)) return;
     const NodeKind kind = tree_.kind(node);
     const auto keys = keys_of(node);
-    const bool keeps_parts = read.is_direct && (keys || kind == NodeKind::Tuple);
+    const bool keeps_parts = (is_at_target && keys) || (read.is_direct && kind == NodeKind::Tuple);
     read.is_direct &= keeps_parts || kind == NodeKind::Paren;
     const std::string_view function = function_of(node);
     for (uint32_t i = 0; i < tree_.child_count(node); ++i) {
@@ -99,7 +104,8 @@ class InputMerger {
       if (keeps_parts) inner.target.push_back(keys ? (*keys)[i] : std::to_string(i));
       inner.is_optional |= i > 0 && (function == "try" || function == "can" || kind == NodeKind::Conditional);
       const size_t first = unit_.reads.size();
-      add_reads(keys ? tree_.child(tree_.child(node, i), 1) : tree_.child(node, i), std::move(inner));
+      add_reads(keys ? tree_.child(tree_.child(node, i), 1) : tree_.child(node, i), std::move(inner),
+                keeps_parts || (is_at_target && kind == NodeKind::Paren));
       if (function == "lookup" && i == 1 && unit_.reads.size() == first + 1) name_looked_up(node, unit_.reads.back());
     }
   }

@@ -223,11 +223,14 @@ std::string Review::withheld_note() const {
   if (withheld_secrets == 0) return note + " An apply with pravoc records it for the objects that remain.";
   if (guesses.empty())
     return note + " They come from sensitive values, look like credentials, or were hidden at the last apply.";
-  constexpr size_t kMostNamed = 30;
-  const auto last = std::next(guesses.begin(), static_cast<ptrdiff_t>(std::min(guesses.size(), kMostNamed)));
+  return note + ' ' + guesses_note(std::vector(guesses.begin(), guesses.end()));
+}
+
+std::string guesses_note(std::span<const std::string> guesses) {
+  const std::span<const std::string> named = guesses.first(std::min<size_t>(guesses.size(), 30));
   return fmt::format(
-      "{} Taken for secrets: `{}`{}. To correct a guess, add it to `public_names` in `pravoc.hcl`, and plan again.",
-      note, fmt::join(guesses.begin(), last, "`, `"), last == guesses.end() ? "" : " and more");
+      "Taken for secrets: `{}`{}. To correct a guess, add it to `public_names` in `pravoc.hcl`, and plan again.",
+      fmt::join(named, "`, `"), named.size() == guesses.size() ? "" : " and more");
 }
 
 size_t Review::count(runtime::RowKind kind) const {

@@ -100,6 +100,9 @@ struct Review {
   std::string withheld_note() const;
 };
 
+// Names them, and says how to correct one.
+std::string guesses_note(std::span<const std::string> guesses);
+
 void add_review_findings(Review& review, const std::vector<runtime::PlanFinding>& findings);
 Review review_plan(const runtime::PublishedPlan& published, runtime::RegistrySchemas& schemas);
 // The rows of some objects of the plan's drift, in which some attributes may have their old values again.

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 
 #include "ir/base/working_directory.h"
 #include "ir/diagnostics/guards.h"
@@ -41,13 +42,14 @@ runtime::SecretFlow secrets_of_inputs(const Compilation& compilation) {
 
 bool gains_secret(const runtime::Plan& plan) {
   const auto gains = [](const std::string& before, const std::string& after) {
-    return (before == runtime::kNothingHidden && after != before) ||
-           (runtime::hides_declared(after) && !runtime::hides_declared(before));
+    return llvm::StringRef(after).count(runtime::kWithheldText) > llvm::StringRef(before).count(runtime::kWithheldText);
   };
   for (const runtime::InstanceChange& change : plan.changes)
     if (const runtime::InstanceObject* prior = runtime::prior_object(plan, change);
-        prior != nullptr && gains(prior->hidden, plan.review.hidden_of_object(change.address.to_string())))
+        prior != nullptr && !prior->hidden.empty() &&
+        gains(prior->hidden, plan.review.hidden_of_object(change.address.to_string())))
       return true;
+  // The apply prints an output by its record, so one that Terraform wrote needs it too.
   return std::ranges::any_of(plan.prior.outputs, [&](const auto& output) {
     return gains(output.second.hidden, plan.review.hidden_of_output(output.first));
   });
@@ -99,10 +101,9 @@ void add_findings(const Compilation& compilation, const Diagnostics& published,
 }
 
 void add_redactions(runtime::Plan& plan, const runtime::PlanOptions& options, provider::Registry& providers) {
-  runtime::redact_text(plan, providers);
+  if (plan.secret_flow || options.traces_secrets || options.records_secrets || plan.shows_values())
+    runtime::find_redactions(plan, providers);
   if (!options.traces_secrets && !options.records_secrets) return plan.review.hidden.reset();
-  if (!plan.secret_flow) plan.secret_flow = std::make_shared<runtime::SecretFlow>();
-  runtime::find_redactions(plan, *plan.secret_flow, providers, options.traces_secrets);
   // An apply without changes writes no state, unless that calls a secret public.
   if (!plan.applyable() && (plan.secret_flow->secrets.empty() || !gains_secret(plan))) plan.review.hidden.reset();
 }

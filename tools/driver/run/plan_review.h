@@ -18,7 +18,7 @@ Diagnostics published_diagnostics(const Compilation& compilation, const Diagnost
 // Adds those of them that reviewers have to see.
 void add_findings(const Compilation& compilation, const Diagnostics& published, std::vector<runtime::PlanFinding>& out);
 
-// Decides what the reviews of the plan withhold and what its apply records, as far as the options ask for that.
+// Decides what the views of the plan withhold and, if the options ask for that, what its apply records.
 void add_redactions(runtime::Plan& plan, const runtime::PlanOptions& options, provider::Registry& providers);
 
 }  // namespace pravo::driver

@@ -10,7 +10,6 @@
 #include "ir/base/path.h"
 #include "ir/base/side_by_side.h"
 #include "ir/diagnostics/commands.h"
-#include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
@@ -165,8 +164,6 @@ bool show_and_save(Run& run, const RunRequest& request, runtime::Plan& plan) {
   plan.errored |= !accepted;
   if (!accepted && !request.out.empty()) save_plan(run, plan, request, of_saving);
   const bool good = accepted && !of_saving.has_errors();
-  if (!request.out.empty() && !of_saving.has_errors() && run.plan_exposes_state())
-    of_saving.emit({}, diag::NotEncrypted, "plan");
   run.diags.append(std::move(of_saving));
   run.report();
   if (accepted) tell_policies(run);

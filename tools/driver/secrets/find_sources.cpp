@@ -5,11 +5,13 @@
 
 namespace pravo::driver {
 
+passes::SecretNames secret_names_of(const Compilation& compilation, const std::string& directory) {
+  return compilation.described ? compilation.described->root.secret_names : description_of(directory)->secret_names;
+}
+
 passes::SecretSources find_secret_sources(const Compilation& compilation, const std::string& directory,
                                           SchemaSource* schemas) {
-  passes::SecretSources out{
-      {*compilation.program, schemas},
-      compilation.described ? compilation.described->root.secret_names : description_of(directory)->secret_names};
+  passes::SecretSources out{{*compilation.program, schemas}, secret_names_of(compilation, directory)};
   set_secret_inputs(out, compilation.inputs, compilation.sources);
   add_secret_constants(compilation, schemas, out);
   return out;

@@ -12,6 +12,7 @@ namespace pravo::driver {
 passes::SecretSources find_secret_sources(const Compilation& compilation, const std::string& directory,
                                           SchemaSource* schemas);
 
+passes::SecretNames secret_names_of(const Compilation& compilation, const std::string& directory);
 // For an evaluation with other inputs than those of the compilation.
 void set_secret_inputs(passes::SecretSources& sources, const frontend::Inputs& inputs, const SourceManager& files);
 

@@ -6,6 +6,7 @@
 #include "ir/diagnostics/testing.h"
 #include "runtime/expressions.h"
 #include "runtime/plan/planned_state.h"
+#include "runtime/show/publication.h"
 #include "tools/driver/tftest/inspection.h"
 
 namespace pravo::driver {
@@ -104,8 +105,10 @@ RunOutcome execute_run(TestWorker& worker, const std::shared_ptr<const PreparedR
   Diagnostics found;
   if (plan_decides) inspect_next();
   if (applies) context.preflight = run->module->name_rules();
-  runtime::PlanResult planned =
-      runtime::make_plan(context, worker.providers(), run->options, state.state().clone(), found);
+  runtime::PlanOptions options = run->options;
+  options.traces_secrets = worker.is_verbose();
+  runtime::PlanResult planned = runtime::make_plan(context, worker.providers(), options, state.state().clone(), found);
+  if (options.traces_secrets && planned.plan) runtime::find_redactions(*planned.plan, worker.providers());
   if (applies && planned.plan) {
     worker.created().judge_creates(*planned.plan, found);
     worker.created().guard_unknown_names(*planned.plan);

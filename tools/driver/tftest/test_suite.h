@@ -19,6 +19,7 @@ struct TestSettings {
   std::vector<std::string> filters;  // names of test files; none: all
   std::vector<frontend::VarArgument> variables;
   unsigned parallelism = 10;  // of the operations of one run, and of parallel runs
+  bool verbose = false;       // the plans and states of the runs are shown
   bool cleanup = false;       // clean_up() is called instead of run()
 };
 

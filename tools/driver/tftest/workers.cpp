@@ -6,11 +6,13 @@
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/validate/validate.h"
 #include "tools/driver/compile/source_files.h"
+#include "tools/driver/secrets/find_sources.h"
 
 namespace pravo::driver {
 
 // The factories are shared, and with them the schemas of plugins.
 TestWorker::TestWorker(const SuiteContext& suite) : suite_(suite) {
+  if (is_verbose()) secret_names_ = secret_names_of(*suite.compilation, suite.compilation->environment.resolve("."));
   const provider::Registry& shared = *suite.providers;
   runtime::ProviderAddresses addresses = suite.provider_addresses;
   addresses.emplace(kBuiltinProvider);
@@ -37,6 +39,10 @@ runtime::RunContext TestWorker::context(const PreparedRun& run, runtime::TestHoo
   out.doubles = run.doubles.get();
   hooks.providers = run.providers;
   out.test = &hooks;
+  if (is_verbose()) {
+    secret_sources_.emplace(passes::SecretSources{{out.program, nullptr}, secret_names_});
+    out.secret_sources = [this]() -> const passes::SecretSources& { return *secret_sources_; };
+  }
   return out;
 }
 

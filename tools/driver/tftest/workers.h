@@ -13,6 +13,7 @@
 #include <thread>
 #include <vector>
 
+#include "passes/analysis/secret_sources.h"
 #include "tools/driver/tftest/prepared_run.h"
 #include "tools/driver/tftest/suite_context.h"
 
@@ -24,6 +25,7 @@ class TestWorker {
   explicit TestWorker(const SuiteContext& suite);
 
   provider::Registry& providers() { return providers_; }
+  bool is_verbose() const { return suite_.settings.verbose; }
   CreatedObjects& created() const { return suite_.created; }
   // `hooks` must outlive the context.
   runtime::RunContext context(const PreparedRun& run, runtime::TestHooks& hooks);
@@ -37,6 +39,8 @@ class TestWorker {
   provider::Registry providers_;
   std::map<const TestedModule*, std::shared_ptr<runtime::Order>> orders_;
   std::set<const TestedModule*> valid_;
+  passes::SecretNames secret_names_;
+  std::optional<passes::SecretSources> secret_sources_;  // of the current run, if its plan is shown
 };
 
 class TestWorkers {

@@ -165,6 +165,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       refuse_contradictions(row.kind, *options);
       if (!options->roots.empty() && session.display.show_sensitive)
         throw CLI::ValidationError("a plan of several roots shows no values; use -show-sensitive with one root");
+      options->shows_sensitive = session.display.show_sensitive;
       options->is_destroy_command = row.kind == RunCommand::Destroy;
       options->destroy |= options->is_destroy_command;
       read_target_files(*options);

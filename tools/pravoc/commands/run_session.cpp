@@ -40,7 +40,7 @@ bool ask_for_approval(Session& session, const runtime::Plan& plan) {
   if (!plan.environment.empty()) where = fmt::format(" in environment \"{}\"", printable(plan.environment));
   auto ask = [&] {
     // Outputs and warnings may have pushed the plan's own counts off the screen. Tools look for one line with "Plan:".
-    const std::string destroys = runtime::destroy_reminder({plan, runtime::View::Text}, session.out().color());
+    const std::string destroys = runtime::destroy_reminder({plan, runtime::View::Review}, session.out().color());
     if (const runtime::PlanCounts counts = runtime::count_changes(plan);
         counts.add + counts.change + counts.destroy > 0)
       session.out().write(fmt::format("\n{}Changes: {} to add, {} to change, {} to destroy.", destroys, counts.add,

@@ -4,8 +4,10 @@
 
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
+#include "runtime/builtin/terraform/sensitive_outputs.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/publication.h"
+#include "runtime/show/published_state.h"
 #include "runtime/show/show.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/deploy/change_set_file.h"
@@ -48,10 +50,8 @@ runtime::PlanSources text_of_sources(const runtime::Plan& plan, ProviderSchemas&
   return {};
 }
 
-void show_review(runtime::Plan plan, const ShowOptions& options, ProviderSchemas& schemas, Session& session) {
-  if (session.add_providers) session.add_providers(schemas.providers);
-  const bool is_traced = plan.review.redactions.is_present;
-  if (runtime::SecretFlow none; !is_traced) runtime::find_redactions(plan, none, schemas.providers);
+void show_review(const runtime::Plan& plan, bool is_traced, const ShowOptions& options, ProviderSchemas& schemas,
+                 Session& session) {
   const runtime::PublishedPlan published(plan, runtime::View::Review);
   driver::Review review = driver::review_plan(published, schemas.registry);
   if (!is_traced)
@@ -126,8 +126,12 @@ void run_show(const ShowOptions& options, Session& session) {
       if (!plan) return;
       print_json(session, options.json,
                  [&] { return runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)); });
-      if (review) return show_review(std::move(*plan), options, schemas, session);
-      if (!options.json) show_plan_with_warnings(*plan, render, session);
+      if (options.json) return;
+      if (review && session.add_providers) session.add_providers(schemas.providers);
+      const bool is_traced = plan->review.redactions.is_present;
+      if (!is_traced) runtime::find_redactions(*plan, schemas.providers);
+      if (review) return show_review(*plan, is_traced, options, schemas, session);
+      show_plan_with_warnings(*plan, render, session);
       return;
     }
     if (needs_plan) return refuse_review();
@@ -137,11 +141,14 @@ void run_show(const ShowOptions& options, Session& session) {
     return refuse_review();
   } else if (std::optional<driver::ReadState> read = driver::read_state(state_host(session), options.path)) {
     state = std::move(read->state);
+    if (!options.json) builtin::look_up_sensitive_outputs(*state, schemas.providers);
   }
   report_faults(session, diags);
   if (!state) return;
   print_json(session, options.json, [&] { return runtime::state_json(*state, schemas.registry); });
-  if (!options.json) session.out().write(runtime::render_state(*state, schemas.registry, render));
+  if (options.json) return;
+  if (!render.show_sensitive) runtime::withhold_secrets(*state, &schemas.registry);
+  session.out().write(runtime::render_state(*state, schemas.registry, render));
 }
 
 void check_show_options(const ShowOptions& options, const Display& display) {

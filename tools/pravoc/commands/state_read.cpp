@@ -5,7 +5,9 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/value/json_codec.h"
+#include "runtime/builtin/terraform/sensitive_outputs.h"
 #include "runtime/show/identities_json.h"
+#include "runtime/show/published_state.h"
 #include "runtime/show/show.h"
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/state/edit.h"
@@ -105,6 +107,10 @@ void run_state_show(const StateShowOptions& options, Session& session) {
   const Schema* schema = schemas.registry.schema(record);
   runtime::RenderOptions render{session.out().color()};
   render.show_sensitive = session.display.show_sensitive;
+  if (!render.show_sensitive) {
+    builtin::look_up_sensitive_outputs(read->state, schemas.providers);
+    runtime::withhold_secrets(read->state, &schemas.registry);
+  }
   session.out().write(runtime::render_object(*address, *instance->current, "", schema, render));
 }
 

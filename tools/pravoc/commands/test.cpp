@@ -31,7 +31,6 @@ namespace {
 struct TestOptions : driver::TestSettings {
   std::vector<std::string> directories;
   bool json = false;
-  bool verbose = false;
   std::string junit;
   std::string cloud_run;
   std::string environment;

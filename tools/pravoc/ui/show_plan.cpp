@@ -4,23 +4,33 @@
 #include "runtime/show/summary_text.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
+#include "tools/driver/review/review.h"
 #include "tools/pravoc/terminal/program_name.h"
 
 namespace pravo::cli {
+
+namespace {
+
+std::string withheld_note(const runtime::Redactions& redactions) {
+  std::string out = "\nThe withheld values may be secrets; -show-sensitive shows them.\n";
+  if (!redactions.guesses.empty()) out += runtime::visible_line(driver::guesses_note(redactions.guesses)) + '\n';
+  return out;
+}
+
+}  // namespace
 
 void show_plan(const runtime::Plan& plan, runtime::RenderOptions options, Session& session) {
   options.syntax = traits_of(plan.addresses()).values;
   options.headings = stands_in_for();
   const auto render = session.display.summary ? runtime::render_summary : runtime::render_plan;
-  const runtime::PublishedPlan published(plan, options.show_sensitive    ? runtime::View::Sensitive
-                                               : session.display.summary ? runtime::View::Review
-                                                                         : runtime::View::Text);
+  const runtime::PublishedPlan published(plan,
+                                         options.show_sensitive ? runtime::View::Sensitive : runtime::View::Review);
   bool withholds = false;
   render(published, options, [&](std::string_view part) {
     withholds |= !published.redactions().values.empty() && part.find("(withheld ") != std::string::npos;
-    session.out().write(part);
+    session.out().write(published.without_keys(std::string(part)));
   });
-  if (withholds) session.out().write("\nThe withheld values come from sensitive ones; -show-sensitive shows them.\n");
+  if (withholds) session.out().write(withheld_note(published.redactions()));
   // Tools parse Terraform's text, and a repository with one root and one workspace needs neither name.
   const std::string& root = plan.review.root;
   if (!root.empty() && (session.display.summary ||

@@ -1,6 +1,7 @@
 // Progress goes to standard output and diagnostics to standard error.
 #include <fmt/format.h>
 
+#include "runtime/show/published_state.h"
 #include "runtime/show/show.h"
 #include "tools/pravoc/ui/test_ui.h"
 
@@ -80,15 +81,21 @@ class TextTestUi : public TestUi {
     if (!text.empty()) err_.write(text + "\n");
   }
 
+  static runtime::State shown_state(const runtime::State& state, runtime::RegistrySchemas& schemas) {
+    runtime::State out = state.clone();
+    runtime::withhold_secrets(out, &schemas);
+    return out;
+  }
+
   void show(const driver::RunProducts& products) {
     runtime::RegistrySchemas schemas(*products.providers);
     const runtime::RenderOptions options{out_.color(), out_.width(), &schemas};
     std::string text;
     if (products.plan != nullptr)
-      runtime::render_plan({*products.plan, runtime::View::Text}, options,
+      runtime::render_plan({*products.plan, runtime::View::Review}, options,
                            [&](std::string_view part) { text += part; });
     else
-      text = runtime::render_state(*products.state, schemas, options);
+      text = runtime::render_state(shown_state(*products.state, schemas), schemas, options);
     products.secrets->hide(text);
     out_.write(fmt::format("{}{}\n", text.starts_with('\n') ? "" : "\n", text));
   }

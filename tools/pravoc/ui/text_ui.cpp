@@ -1,10 +1,13 @@
 #include "tools/pravoc/ui/text_ui.h"
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
 
 #include "ir/base/duration.h"
 #include "ir/base/environment.h"
 #include "runtime/plan/secret_flow.h"
+#include "runtime/show/publication.h"
+#include "runtime/show/published_state.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 #include "tools/pravoc/report/diagnostic_list.h"
@@ -71,8 +74,12 @@ Words words(Operation operation) {
 
 // --- what is done
 
+std::string TextUi::without_keys(std::string_view text) const {
+  return session_.display.show_sensitive ? std::string(text) : runtime::without_keys(std::string(text), secret_keys_);
+}
+
 void TextUi::write_refreshed() {
-  if (!refreshed_.empty() && !session_.display.concise) session_.out().write(refreshed_);
+  if (!refreshed_.empty() && !session_.display.concise) session_.out().write(without_keys(refreshed_));
   refreshed_.clear();
 }
 
@@ -80,10 +87,10 @@ void TextUi::say(std::string_view text) {
   if (session_.display.concise) return;
   write_refreshed();
   if (!phase_.empty() && live_.possible()) {
-    live_.print(text);
+    live_.print(without_keys(text));
     redraw(false);
   } else {
-    session_.out().write(text);
+    session_.out().write(without_keys(text));
   }
 }
 
@@ -144,8 +151,10 @@ void TextUi::planning(const runtime::State& prior) {
     if (resource.address.mode != ResourceMode::Managed) return;
     for (const runtime::StateInstance& instance : resource.instances) {
       objects += (instance.current ? 1 : 0) + instance.deposed.size();
-      if (instance.current && runtime::hides_declared(instance.current->hidden))
-        secret_ids_.insert({resource.address, instance.key});
+      if (!instance.current || !runtime::hides_something(instance.current->hidden)) continue;
+      secret_ids_.insert({resource.address, instance.key});
+      llvm::append_range(secret_keys_,
+                         runtime::recorded_secret_keys({resource.address, instance.key}, instance.current->hidden));
     }
   });
   begin("Planning", objects);
@@ -157,18 +166,20 @@ void TextUi::approved(const runtime::Plan& plan) {
     if (change.action != runtime::Action::NoOp && change.action != runtime::Action::Forget)
       operations +=
           runtime::is_replace(change.action) && runtime::is_destroy(change.action) && !change.keeps_deposed ? 2 : 1;
-  for (const runtime::InstanceChange& change : plan.changes) {
-    if (plan.review.in_text.values.empty() && plan.review.unmarked_secrets.empty()) break;
-    if (runtime::PublishedPlan(plan, runtime::View::Text).shown(change).before.bits() != change.before.bits() ||
-        runtime::hides_declared(plan.review.hidden_of_object(change.address.to_string())))
+  const runtime::Redactions& redactions = plan.review.redactions;
+  for (const runtime::InstanceChange& change : plan.changes)
+    if (!redactions.values.empty() && redactions.values.contains(runtime::redaction_key(change, false)))
       secret_ids_.insert(change.address);
-  }
+  llvm::append_range(secret_keys_, redactions.keys);
   begin("Applying", operations);
   is_applying_ = true;
 }
 
 std::string TextUi::id_suffix(const Event& event) const {
-  if (event.id.empty() || (secret_ids_.contains(event.address) && !session_.display.show_sensitive)) return {};
+  // The id of these is their value, which may serve as a password.
+  const bool is_value = event.address.resource.type == "random_string" || event.address.resource.type == "random_id";
+  if (event.id.empty() || ((is_value || secret_ids_.contains(event.address)) && !session_.display.show_sensitive))
+    return {};
   return fmt::format(" [id={}]", runtime::visible_line(event.id));
 }
 
@@ -290,7 +301,7 @@ void TextUi::tick() {
     std::string doing(words(running.operation).doing);
     doing[0] = static_cast<char>(doing[0] + ('a' - 'A'));
     session_.out().write(
-        fmt::format("{}: Still {} [{} elapsed]\n", running.label(), doing, format_seconds(running.told)));
+        fmt::format("{}: Still {} [{} elapsed]\n", without_keys(running.label()), doing, format_seconds(running.told)));
   }
 }
 
@@ -374,7 +385,7 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
   runtime::State shown;
   shown.addresses = result.state.addresses;
   shown.outputs = result.state.outputs;
-  for (auto& [name, output] : shown.outputs) output.sensitive |= runtime::hides_declared(output.hidden);
+  if (!session_.display.show_sensitive) runtime::withhold_secrets(shown);
   std::string outputs = runtime::render_outputs(shown, session_.display.show_sensitive);
   if (!outputs.empty()) out.write("\nOutputs:\n\n" + outputs);
 }

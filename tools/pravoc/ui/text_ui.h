@@ -52,6 +52,7 @@ class TextUi : public RunUi {
   // One line, or several; above the live ones.
   void say(std::string_view text);
   void write_refreshed();
+  std::string without_keys(std::string_view text) const;
   std::string id_suffix(const Event& event) const;
   void redraw(bool now);
   void begin(std::string_view what, size_t total);
@@ -70,7 +71,8 @@ class TextUi : public RunUi {
   std::chrono::steady_clock::time_point begun_;
   std::chrono::steady_clock::time_point drawn_;
   std::string refreshed_;                 // lines that are not written yet, where there are no live ones
-  std::set<InstanceAddress> secret_ids_;  // these objects got a declared secret without its mark, and may repeat it
+  std::set<InstanceAddress> secret_ids_;  // these objects got a secret without a mark, and may repeat it
+  std::vector<std::string> secret_keys_;  // of instances
   bool has_reported_ = false;
   RunningOperations running_;
   GraphLine graph_;

@@ -68,8 +68,7 @@ class ResultMarker {
 
   // Of an attribute that only the apply computes. Its readers record it as hidden until the next apply can tell.
   bool may_come_to_repeat(std::string_view name) const {
-    return is_data_ || (passes::suspicion_of(name) != passes::Suspicion::Setting &&
-                        (recorder_.has_guesses() || type_ == "terraform_data"));
+    return is_data_ || passes::suspicion_of(name) != passes::Suspicion::Setting;
   }
 
   bool repeats(const Value& part, const std::string& text) {

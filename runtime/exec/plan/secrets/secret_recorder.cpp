@@ -101,9 +101,7 @@ Value SecretRecorder::mark_result(const ModuleBody& body, InstId id, ValueRefs o
       is_foreign = is_foreign || foreign_.find(scalar_text(part)) != nullptr;
       return !is_foreign;
     });
-    if (is_foreign && !flow_.is_of_text) return *operands[0];
-    // The text of a plan shows it, as Terraform's does.
-    if (flow_.is_of_text) marker_.release(value);
+    if (is_foreign) return *operands[0];
   }
   if (any(value.marks()) && value.is_compound() && (inst.kind == OpKind::Call || inst.kind == OpKind::Convert))
     for (const Value* operand : operands) add_neighbours(*operand, false);
@@ -255,7 +253,7 @@ std::optional<std::string> SecretRecorder::outline_of(const Inst& inst, ValueRef
   const Result<Value> result =
       function ? call_function(*function, arguments, host_) : evaluate_plain_op(program_, inst, arguments);
   if (!result.ok() || result->kind() != ValueKind::String || any(result->marks())) return std::nullopt;
-  return noted(has_guesses() ? without_secret_parts(result->as_string()) : std::string(result->as_string()));
+  return noted(without_secret_parts(result->as_string()));
 }
 
 Value SecretRecorder::as_config(const Value& value) {

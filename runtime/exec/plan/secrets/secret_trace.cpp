@@ -13,9 +13,11 @@
 #include "passes/analysis/sources.h"
 #include "runtime/diff/diff.h"
 #include "runtime/exec/core/declared_block.h"
+#include "runtime/exec/core/state_effects.h"
 #include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/plan/parts/regular_files_host.h"
 #include "runtime/exec/plan/secrets/provider_results.h"
+#include "runtime/exec/plan/secrets/provisioner_texts.h"
 #include "runtime/exec/plan/secrets/remote_secrets.h"
 #include "runtime/plan/rules.h"
 #include "runtime/redact/secret_filter.h"
@@ -37,12 +39,12 @@ class SecretTrace final : private EffectSource {
         add_config(change.address, change.after, !change.after.is_null());
     for (const InstanceChange& change : with_.plan.drift) add_config(change.address, change.after, false);
     for (const ActionInvocation& invocation : with_.plan.invocations)
-      add_config(invocation.address, invocation.config, true);
+      add_config(invocation.address, invocation.config, true, has_public_caller(invocation));
     for (const OutputInfo& output : interpreter_.root().body().outputs)
       keep_config(address_of(program_, NameKind::Output, output.name),
                   Value::object({{Str(program_.text(output.name)), evaluate(interpreter_.root(), output.inst)}}));
     for (const InstanceChange& change : with_.plan.changes)
-      if (!flow_.has_guesses && change.action != Action::NoOp) add_provisioners(change);
+      if (change.action != Action::NoOp && change.action != Action::Update) add_provisioners(change);
     recorder_.finish();
     name_guesses();
   }
@@ -164,8 +166,16 @@ class SecretTrace final : private EffectSource {
     }
   }
 
+  // `caller` is unknown here, so all that is computed from it counts as secret if the object has a secret.
+  bool has_public_caller(const ActionInvocation& invocation) const {
+    if (!invocation.trigger || flow_.received.contains(invocation.trigger->resource.to_string())) return false;
+    const StateInstance* prior = with_.plan.prior.find(invocation.trigger->resource);
+    return with_.graph.info(declared_block(with_.graph, invocation.address.resource)).caller.valid() &&
+           (prior == nullptr || !prior->current || !hides_something(prior->current->hidden));
+  }
+
   // An argument as it bears on the `planned` attribute, which may be null.
-  Value argument_to_publish(const Value& argument, const Value* planned) const {
+  Value argument_to_publish(const Value& argument, const Value* planned, bool has_public_caller) const {
     if (planned == nullptr || planned->is_null() || (argument.is_wholly_known() && !any(planned->deep_marks())))
       return argument;
     // The marks of the plan and the state hide a whole secret more narrowly than the record could.
@@ -175,15 +185,19 @@ class SecretTrace final : private EffectSource {
     return argument.transform([&](std::span<const PathStep> path, const Value& part) {
       Value secret = Value::unknown(part.type()).with_marks(MarkSet::Sensitive);
       // Only the walk has had the value, so nothing is known of its sources.
-      if (part.is_unknown() && planned->is_wholly_known()) return secret;
-      if (!any(part.marks()) || (flow_.has_guesses && recorder_.is_composed(part))) return part;
+      if (part.is_unknown() && planned->is_wholly_known()) {
+        const Value* given = has_public_caller && !any(part.marks()) ? follow_path(*planned, path) : nullptr;
+        return given == nullptr ? secret : *given;
+      }
+      if (!any(part.marks()) || recorder_.is_composed(part)) return part;
       if (has_only_declared && part.is_known()) return Value::null(part.type());
       const Value* in_plan = follow_path(*planned, path);
-      return flow_.has_guesses && any(in_plan == nullptr ? planned->deep_marks() : in_plan->marks()) ? secret : part;
+      return any(in_plan == nullptr ? planned->deep_marks() : in_plan->marks()) ? secret : part;
     });
   }
 
-  void add_config(const InstanceAddress& address, const Value& planned, bool is_configured) {
+  void add_config(const InstanceAddress& address, const Value& planned, bool is_configured,
+                  bool has_public_caller = false) {
     const AddressInWalk found = find_in_walk(interpreter_, with_.graph, address);
     Value config = Value::unknown().with_marks(MarkSet::Sensitive);
     if (const ValueRef at = found.instance; at.module != nullptr) {
@@ -198,7 +212,7 @@ class SecretTrace final : private EffectSource {
     if (config.kind() == ValueKind::Object && planned.is_keyed()) {
       std::vector<Value> arguments(config.length());
       for (size_t i = 0; i < config.length(); ++i)
-        arguments[i] = argument_to_publish(config.element(i), planned.find(config.key(i)));
+        arguments[i] = argument_to_publish(config.element(i), planned.find(config.key(i)), has_public_caller);
       config = with_elements(config, std::move(arguments));
     }
     keep_config(address.to_string(), config);
@@ -209,14 +223,26 @@ class SecretTrace final : private EffectSource {
       flow_.received.emplace(address, recorder_.secrets_in(config));
   }
 
-  // A command may transform a secret in ways that no filter knows.
   void add_provisioners(const InstanceChange& change) {
-    const ValueRef at = find_in_walk(interpreter_, with_.graph, change.address).instance;
-    if (at.module == nullptr) return;
-    for (const ProvisionerInfo& provisioner : at.module->body().resources[at.instruction().payload].provisioners) {
-      const Value config = evaluate(*at.module, provisioner.config, at.row);
-      if (config.is_known() && any(config.deep_marks()))
+    const NodeIndex block = declared_block(with_.graph, change.address.resource);
+    if (block == kNoNode || with_.graph.info(block).provisioners.empty()) return;
+    const AddressInWalk found = find_in_walk(interpreter_, with_.graph, change.address);
+    const bool is_declared = found.instance.module != nullptr;
+    ModuleInstance* module =
+        is_declared || found.expansions.empty() ? found.instance.module : found.expansions.back().module;
+    if (module == nullptr || module->static_module != with_.graph[block].module) return;
+    const auto value_at = [&](InstId id) {
+      // An instance that has gone has no row, and its provisioners read nothing but itself and constants.
+      if (module->body().inst(id).domain.valid())
+        return is_declared ? evaluate(*module, id, found.instance.row) : Value::unknown();
+      return evaluate(*module, id);
+    };
+    for (const ProvisionerInfo& provisioner : with_.graph.info(block).provisioners) {
+      if (provisioner.on_destroy ? !is_destroy(change.action) : change.after.is_null()) continue;
+      // A command may transform a secret in ways that no filter knows.
+      if (const Value config = value_at(provisioner.config); config.is_known() && any(config.deep_marks()))
         flow_.provisioners.insert(fmt::format("{} {}", change.address.to_string(), provisioner.config.index));
+      add_provisioner_texts(program_, module->body(), provisioner.config, value_at, flow_.provisioner_texts);
     }
   }
 
@@ -270,22 +296,27 @@ class SecretTrace final : private EffectSource {
     return row < parent->children[module.call].size() ? parent->children[module.call][row] : nullptr;
   }
 
+  // Null if the walk has none.
+  Value walked_object(const ModuleInstance& module, uint32_t resource, uint32_t row) const {
+    ModuleInstance* walked = walked_module(module);
+    if (walked == nullptr || !with_.instances.has_module(walked->index)) return {};
+    const std::vector<Row>& rows = with_.instances.group(*walked, resource).rows;
+    row = walked_row(module, *walked, module.body().resources[resource].expand, row);
+    return row < rows.size() ? rows[row].value : Value();
+  }
+
   EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t row) override {
     const ResourceInfo& info = module.body().resources[resource];
-    ModuleInstance* walked = walked_module(module);
-    if (info.mode == ResourceMode::Ephemeral || walked == nullptr || !with_.instances.has_module(walked->index))
-      return {EffectResult::State::Ready, Value::unknown(), 0};
+    const Value object = info.mode == ResourceMode::Ephemeral ? Value()
+                         : with_.is_destroy()                 ? recorded_.instance(module, resource, row).value
+                                                              : walked_object(module, resource, row);
+    if (object.kind() != ValueKind::Object) return {EffectResult::State::Ready, Value::unknown(), 0};
     const uint32_t id = instance_id(module, resource, row);
     if (!instances_[id].is_started) return {EffectResult::State::Pending, {}, id};
-    const std::vector<Row>& rows = with_.instances.group(*walked, resource).rows;
-    row = walked_row(module, *walked, info.expand, row);
-    if (row >= rows.size() || rows[row].value.kind() != ValueKind::Object)
-      return {EffectResult::State::Ready, Value::unknown(), 0};
-    const Value& object = rows[row].value;
     if (!passes::is_plain_parameter(program_.text(info.type), object, "value")) recorder_.add_declared(object);
     return {EffectResult::State::Ready,
             with_.walk.reads_other_state(info)
-                ? remote_.mark(instance_address(with_.interpreter, *walked, resource, row), object)
+                ? remote_.mark(instance_address(interpreter_, module, resource, row), object)
                 : mark_provider_result(recorder_, program_, info, object, instances_[id].config.value_or(Value())),
             0};
   }
@@ -301,7 +332,9 @@ class SecretTrace final : private EffectSource {
   SecretFlow& flow_;
   const Program& program_ = with_.context.program;
   RegularFilesHost host_{host_options(with_.context, with_.plan, false)};
-  SecretRecorder recorder_{program_, with_.context.secret_sources.get(), host_, flow_};
+  StateEffects recorded_{program_, with_.registry, with_.plan.prior};
+  SecretRecorder recorder_{program_, with_.context.secret_sources ? &with_.context.secret_sources() : nullptr, host_,
+                           flow_};
   RemoteSecrets remote_{with_, recorder_};
   Interpreter interpreter_{program_, *this, host_, options()};
   std::deque<Instance> instances_;
@@ -310,12 +343,10 @@ class SecretTrace final : private EffectSource {
 
 }  // namespace
 
-std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts, bool with_guesses) {
+std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts) {
   auto flow = std::make_shared<SecretFlow>();
-  flow->has_guesses = with_guesses;
-  flow->is_of_text = !with_guesses;
   SecretTrace(parts, *flow).run();
-  if (!with_guesses || flow->keys.empty()) return flow;
+  if (flow->keys.empty()) return flow;
   // A reviewer must know which object is destroyed, so no guess hides a key.
   SecretFlow declared;
   declared.has_guesses = false;

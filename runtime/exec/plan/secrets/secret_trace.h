@@ -8,6 +8,6 @@
 namespace pravo::runtime {
 
 // After the walk, whose objects it uses: it reads and opens nothing.
-std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts, bool with_guesses);
+std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts);
 
 }  // namespace pravo::runtime

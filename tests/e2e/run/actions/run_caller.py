@@ -65,6 +65,13 @@ class Caller(Case):
         self.project.run("apply", "plan")
         self.assertEqual(self.project.instances("a"), [])
 
+    def test_a_guessed_secret_stays_hidden(self):
+        for command, body in (("${caller.input}", "input = var.db_password"),
+                              ("${caller.input} ${var.db_password}", EACH)):
+            self.start('variable "db_password" { default = "marmot-glacier" }\n' + action("say", f"echo {command}") +
+                       resource("a", body, trigger("before_create", "say")))
+            self.assertNotIn("marmot", self.project.says("plan", "to invoke"))
+
     def test_a_sensitive_attribute_stays_hidden(self):
         self.start('variable "token" {\ndefault = "s3cret-of-caller"\nsensitive = true\n}\n' +
                    action("say", "echo ${caller.input} | tee -a log") +
