@@ -12,7 +12,7 @@ class StateReader : public Provider {
  public:
   // Whether reading that state takes requests.
   virtual bool is_remote(const Value& arguments) const = 0;
-  // The secret outputs of that state, if it has been read.
+  // The outputs of that state with marks on their secrets, if it has been read.
   virtual std::vector<Value> secret_outputs(const Value& arguments) const = 0;
   // Later reads fetch again.
   virtual void expire_states() = 0;

@@ -7,10 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "ir/value/json_codec.h"
 #include "passes/analysis/secret_uses.h"
 #include "passes/analysis/write_only.h"
+#include "runtime/builtin/terraform/sensitive_outputs.h"
 #include "runtime/plan/rules.h"
+#include "runtime/show/json_parts.h"
 #include "runtime/state/registry_schemas.h"
 
 namespace pravo::runtime {
@@ -25,6 +26,8 @@ std::string_view reason_text(RecordedSecret::Reason reason) {
       return "copy";
     case RecordedSecret::Reason::Store:
       return "store";
+    case RecordedSecret::Reason::OtherState:
+      return "other_state";
   }
   PRAVOC_UNREACHABLE();
 }
@@ -113,6 +116,15 @@ class Auditor {
                       add(found, secret);
                     });
     all_.push_back({std::move(address), "", value});
+  }
+
+  void foreign(const InstanceAddress& reader, const std::string& output, const Value& value) {
+    RecordedSecret found;
+    found.address = reader.to_string();
+    found.resource = reader.resource.to_string();
+    found.place = path_to_string(Path{PathStep::attribute(Str("outputs")), PathStep::attribute(Str(output))});
+    found.reason = RecordedSecret::Reason::OtherState;
+    if (holds_something(value)) add(found, value);
   }
 
   // The values so far are planned. Those that follow are in the prior state.
@@ -213,24 +225,17 @@ class Auditor {
   std::vector<Recorded> all_;
 };
 
-// An object as the state has it, with its marks; also where no schema is known.
-Value value_of(const InstanceObject& object, const Schema* schema) {
-  if (object.value) return *object.value;
-  if (schema != nullptr)
-    if (Result<Value> value = decode_object(object, schema->block); value.ok()) return std::move(*value);
-  Result<Value> value = decode_json(object.attributes_json);
-  return value.ok() ? value->mark_with_paths(object.sensitive) : Value();
-}
-
 void add_state(Auditor& auditor, const State& state, provider::Registry& providers) {
   RegistrySchemas schemas(providers);
   for (const StateResource* resource : state.address_order()) {
     const Schema* schema = schemas.schema(*resource);
     for (const StateInstance& instance : resource->instances) {
       InstanceAddress address{resource->address, instance.key};
-      if (instance.current) auditor.object(address, "", resource->provider, value_of(*instance.current, schema));
+      for (const auto& [name, value] : builtin::sensitive_outputs_in(*resource, instance))
+        auditor.foreign(address, name, value);
+      if (instance.current) auditor.object(address, "", resource->provider, object_value(*instance.current, schema));
       for (const auto& [deposed, object] : instance.deposed)
-        auditor.object(address, deposed, resource->provider, value_of(object, schema));
+        auditor.object(address, deposed, resource->provider, object_value(object, schema));
     }
   }
   for (const auto& [name, output] : state.outputs)
@@ -262,6 +267,12 @@ std::vector<RecordedSecret> audit_plan(const Plan& plan, provider::Registry& pro
   Auditor auditor(providers);
   add_plan(auditor, plan, providers);
   return auditor.finish();
+}
+
+SecretCopies declared_secrets(const State& state, provider::Registry& providers) {
+  Auditor auditor(providers);
+  add_state(auditor, state, providers);
+  return std::move(auditor.copies);
 }
 
 SecretCopies declared_secrets(const Plan& plan, provider::Registry& providers) {

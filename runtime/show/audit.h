@@ -18,6 +18,7 @@ struct RecordedSecret {
     Configuration,  // a sensitive value of the configuration went there
     Copy,           // it contains a value that is a secret at another place, and is not marked itself
     Store,          // a `store` block keeps it, which is meant for ephemeral values
+    OtherState,     // it is a sensitive output of another root
   };
   std::string address;   // `aws_db_instance.main["a"]`, `output.token`, `var.token`
   std::string resource;  // without instance keys; empty for others
@@ -28,7 +29,7 @@ struct RecordedSecret {
   std::string ephemeral;   // the ephemeral resource type that gives the same without recording it; empty: none is known
   bool is_added_to_set = false;  // for Copy in a plan: the planned set repeats the secret, and the prior set does not
 };
-std::string_view reason_text(RecordedSecret::Reason reason);  // "schema", "configuration", "copy", "store"
+std::string_view reason_text(RecordedSecret::Reason reason);
 
 // In the order of addresses. Types that no provider here knows are judged by what the state itself says is sensitive.
 std::vector<RecordedSecret> audit_state(const State& state, provider::Registry& providers);
@@ -37,5 +38,6 @@ std::vector<RecordedSecret> audit_plan(const Plan& plan, provider::Registry& pro
 
 // The marked values of a plan, also those that only its drift still has.
 SecretCopies declared_secrets(const Plan& plan, provider::Registry& providers);
+SecretCopies declared_secrets(const State& state, provider::Registry& providers);
 
 }  // namespace pravo::runtime

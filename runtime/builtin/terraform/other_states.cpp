@@ -127,17 +127,19 @@ bool is_remote_location(const Value& arguments) {
   return backend != nullptr && backend->kind() == ValueKind::String && backend->as_string() != kLocalBackend;
 }
 
+Value recorded_read(const runtime::StateResource& resource, const runtime::StateInstance& instance) {
+  if (resource.address.type != "terraform_remote_state" || !instance.current) return {};
+  const Schema& schema = *find_builtin_provider(kBuiltinProvider)->data_sources.find(resource.address.type);
+  const Result<Value> object = runtime::decode_object(*instance.current, schema.block);
+  return object.ok() && object->is_compound() ? *object : Value();
+}
+
 std::map<InstanceAddress, Value> recorded_remote_outputs(const runtime::State& state) {
   std::map<InstanceAddress, Value> out;
-  const Schema& schema = *find_builtin_provider(kBuiltinProvider)->data_sources.find("terraform_remote_state");
   state.for_each([&](const runtime::StateResource& resource) {
-    if (resource.address.type != "terraform_remote_state") return;
     for (const runtime::StateInstance& instance : resource.instances)
-      if (instance.current) {
-        const Result<Value> object = runtime::decode_object(*instance.current, schema.block);
-        out[{resource.address, instance.key}] =
-            object.ok() && object->is_compound() ? *object->find("outputs") : Value();
-      }
+      if (const Value object = recorded_read(resource, instance); !object.is_null())
+        out[{resource.address, instance.key}] = *object.find("outputs");
   });
   return out;
 }
@@ -154,7 +156,10 @@ std::shared_ptr<const OtherState> OtherStates::look_up(const Value& arguments, b
                   settings_key(remote::find_backend_kind(location.backend), location.settings, location.workspace));
   std::promise<std::shared_ptr<const OtherState>> promise;
   std::unique_lock lock(mutex_);
-  if (!may_fetch && !fetches_.contains(key)) return nullptr;
+  if (!may_fetch && !fetches_.contains(key)) {
+    const auto earlier = expired_.find(key);
+    return earlier == expired_.end() ? nullptr : earlier->second.get();
+  }
   const auto [entry, is_first] = fetches_.try_emplace(key, promise.get_future());
   const auto result = entry->second;
   lock.unlock();
@@ -164,7 +169,7 @@ std::shared_ptr<const OtherState> OtherStates::look_up(const Value& arguments, b
 
 void OtherStates::expire() {
   const std::lock_guard lock(mutex_);
-  fetches_.clear();
+  for (auto& [key, fetch] : std::exchange(fetches_, {})) expired_.insert_or_assign(key, std::move(fetch));
 }
 
 OtherState OtherStates::fetch(const Location& location) {
@@ -231,7 +236,8 @@ std::vector<Value> StateReadingProvider::secret_outputs(const Value& arguments) 
   std::vector<Value> secrets;
   if (const auto state = states_->find(arguments))
     for (const auto& [name, output] : state->outputs)
-      if (output.sensitive || runtime::hides_declared(output.hidden)) secrets.push_back(output.value);
+      secrets.push_back(output.sensitive ? output.value.with_marks(MarkSet::Sensitive)
+                                         : runtime::with_recorded_secrets(output.value, output.hidden));
   return secrets;
 }
 

@@ -27,6 +27,8 @@ struct OtherState {
   std::map<InstanceAddress, Value> inputs{};  // its own recorded_remote_outputs()
 };
 
+// The object of a `terraform_remote_state`; null for an instance of another type, and if it is damaged.
+Value recorded_read(const runtime::StateResource& resource, const runtime::StateInstance& instance);
 // What each `terraform_remote_state` of a state has read.
 std::map<InstanceAddress, Value> recorded_remote_outputs(const runtime::State& state);
 
@@ -71,6 +73,7 @@ class OtherStates {
   std::shared_ptr<const runtime::Cipher> cipher_;
   std::mutex mutex_;
   std::map<std::string, std::shared_future<std::shared_ptr<const OtherState>>> fetches_;
+  decltype(fetches_) expired_;  // for find()
 };
 
 class StateReadingProvider : public provider::StateReader {

@@ -5,6 +5,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/apply_walk.h"
+#include "runtime/exec/plan/secrets/stored_reads.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/plan/rules.h"
 #include "runtime/plan/state_credentials.h"
@@ -60,7 +61,9 @@ Step<> ApplyWalk::run_data(TaskId id, Planned& planned) {
     InstanceObject object;
     object.schema_version = type.version;
     object.provider_key = planned.change->provider_key;
-    object.value = reads_other_state(info) ? builtin::without_credentials(value) : value;
+    object.value = value;
+    drop_unread_secrets(context_, providers_.registry(), where.resource, object);
+    if (reads_other_state(info)) object.value = builtin::without_credentials(*object.value);
     state_.put(where, config_name(node(id)), std::move(object));
     if (!holds_postconditions(id, value)) return Halt::Failed;
     conclude_change(planned, true);

@@ -106,8 +106,7 @@ class UpstreamCheck {
     if (!builtin::reads_other_state(info.provider_address, resource.address.type) ||
         std::ranges::none_of(changing_, depends))
       return;
-    const SelectedOutputs selected =
-        selected_outputs(context_.program, order_.modules.body(order_.graph[block].module), info.inst);
+    const SelectedOutputs selected = selected_outputs(order_, resource.address);
     for (const StateInstance& instance : resource.instances)
       if (const InstanceAddress where{resource.address, instance.key};
           instance.current && !read_by_apply_.contains(where))

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "ir/program/walk.h"
+#include "runtime/exec/core/declared_block.h"
 
 namespace pravo::runtime {
 
@@ -28,16 +29,23 @@ bool calls_any(const Program& program, const Inst& inst, std::initializer_list<s
 
 SelectedOutputs follow_outputs(const Program& program, const ModuleBody& body, InstId start, bool starts_at_outputs);
 
-bool callee_enumerates(const Program& program, const ModuleBody& body, InstId argument, bool is_outputs) {
+void add_uses_of_callee(const Program& program, const ModuleBody& body, InstId argument, bool is_outputs,
+                        SelectedOutputs& out) {
   for (const ModuleCallInfo& call : body.calls)
     for (const auto& [name, inst] : call.args) {
       if (inst != argument || !call.target.valid()) continue;
       const ModuleBody& callee = program.body(call.target);
       const auto variable = std::ranges::find(callee.variables, name, &VariableInfo::name);
-      return variable != callee.variables.end() &&
-             follow_outputs(program, callee, variable->inst, is_outputs).is_enumerated;
+      if (variable == callee.variables.end()) continue;
+      SelectedOutputs inner = follow_outputs(program, callee, variable->inst, is_outputs);
+      out.names.merge(inner.names);
+      out.has_computed_name |= inner.has_computed_name;
+      out.is_enumerated |= inner.is_enumerated;
+      // The conversion to a type reads outputs too.
+      out.is_whole |= inner.is_whole || !variable->type.type.is_dynamic();
+      return;
     }
-  return false;
+  out.is_whole = true;
 }
 
 SelectedOutputs follow_outputs(const Program& program, const ModuleBody& body, InstId start, bool starts_at_outputs) {
@@ -60,17 +68,26 @@ SelectedOutputs follow_outputs(const Program& program, const ModuleBody& body, I
       if (selects && is_outputs) {
         out.has_computed_name |= !name;
         if (name) out.names.insert(*name);
-      } else if (selects || user.kind == OpKind::Local || user.kind == OpKind::Use || user.kind == OpKind::At ||
-                 user.kind == OpKind::Collect) {
+      } else if (!is_outputs && (is_expand(user.kind) || user.kind == OpKind::Splat || user.kind == OpKind::ForList ||
+                                 user.kind == OpKind::ForObject)) {
+        // A loop over the instances.
+        for (auto [inner, last] = users.equal_range(at->second.index); inner != last; ++inner)
+          if (body.inst(inner->second).kind == OpKind::Each) todo.emplace_back(inner->second.index, false);
+      } else if (selects && user.kind != OpKind::Attr && name == "outputs") {
+        out.is_whole = true;  // or the key of an instance
+      } else if (selects || (!is_outputs && calls_any(program, user, {"one"})) || user.kind == OpKind::Local ||
+                 user.kind == OpKind::Use || user.kind == OpKind::At || (user.kind == OpKind::Collect && !is_outputs)) {
         todo.emplace_back(at->second.index, is_outputs || (user.kind == OpKind::Attr && name == "outputs"));
+      } else if (user.kind == OpKind::ModuleArg) {
+        add_uses_of_callee(program, body, at->second, is_outputs, out);
       } else {
         out.is_whole = true;
-        if (user.kind == OpKind::Convert || calls_any(program, user, {"merge", "tomap"}))
+        if (user.kind == OpKind::Convert || user.kind == OpKind::Collect ||
+            calls_any(program, user, {"merge", "tomap"}))
           todo.emplace_back(at->second.index, is_outputs);
         const bool enumerates = user.kind == OpKind::ForList || user.kind == OpKind::ForObject ||
                                 is_expand(user.kind) || calls_any(program, user, {"keys", "length", "values"});
-        out.is_enumerated |= (is_outputs && enumerates) || (user.kind == OpKind::ModuleArg &&
-                                                            callee_enumerates(program, body, at->second, is_outputs));
+        out.is_enumerated |= is_outputs && enumerates;
       }
     }
   }
@@ -78,6 +95,13 @@ SelectedOutputs follow_outputs(const Program& program, const ModuleBody& body, I
 }
 
 }  // namespace
+
+SelectedOutputs selected_outputs(const Order& order, const ResourceAddress& reader) {
+  const NodeIndex block = declared_block(order.graph, reader);
+  if (block == kNoNode) return {};
+  return selected_outputs(order.modules.program(), order.modules.body(order.graph[block].module),
+                          order.graph.info(block).inst);
+}
 
 SelectedOutputs selected_outputs(const Program& program, const ModuleBody& body, InstId data) {
   return follow_outputs(program, body, data, false);

@@ -8,7 +8,7 @@
 
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/repository.h"
-#include "runtime/builtin/terraform/other_states.h"
+#include "runtime/builtin/terraform/sensitive_outputs.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/audit.h"
 #include "runtime/support/cipher.h"
@@ -106,6 +106,8 @@ std::string why(const RecordedSecret& secret, const std::vector<std::string>* or
       break;
     case RecordedSecret::Reason::Store:
       return "kept by a `store` block, and not marked sensitive";
+    case RecordedSecret::Reason::OtherState:
+      return "a sensitive output of the state that it reads";
     case RecordedSecret::Reason::Copy:
       return fmt::format("not marked sensitive, but contains the secret from `{}`", secret.copy_of);
   }
@@ -117,6 +119,8 @@ std::string why(const RecordedSecret& secret, const std::vector<std::string>* or
 }
 
 std::string advice(const RecordedSecret& secret, bool specification, bool is_encrypted) {
+  if (secret.reason == RecordedSecret::Reason::OtherState)
+    return "keep it in a secret store, and export only its name and version";
   if (!secret.write_only.empty())
     return fmt::format("`{}` accepts the same value without storing it", secret.write_only);
   if (!secret.ephemeral.empty() && specification)
@@ -171,10 +175,22 @@ void show_json(const char* member, Json list, Session& session) {
 
 // Only the other root knows which of its outputs are sensitive, so a clean result says nothing about them.
 void note_remote_outputs(const runtime::State& state) {
-  if (builtin::recorded_remote_outputs(state).empty()) return;
+  if (!builtin::has_unclassified_outputs(state)) return;
   print_note(
-      "`terraform_remote_state` has stored the outputs of another root without their sensitive marks, so `audit` "
-      "misses any secret among them; to find those, run `pravoc check ./...` in a directory above both roots");
+      "`terraform_remote_state` has stored outputs without a record of which are sensitive, so `audit` misses any "
+      "secret among them; an apply with pravoc records that");
+}
+
+// The backup of a local state still holds what the last apply has removed.
+std::vector<RecordedSecret> audit_backup(const std::string& path, provider::Registry& providers) {
+  runtime::FileError error;
+  const std::optional<std::string> text = runtime::read_file(path, error);
+  Diagnostics ignored;
+  std::optional<runtime::State> state =
+      text && !runtime::looks_encrypted(*text) ? driver::parse_any_state(*text, path, ignored) : std::nullopt;
+  if (!state) return {};
+  builtin::look_up_sensitive_outputs(*state, providers);
+  return runtime::audit_state(*state, providers);
 }
 
 // Prints the text, unless JSON is asked for. Returns the secrets as JSON, or nothing after an error.
@@ -182,6 +198,7 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
   Diagnostics diags;
   ProviderSchemas schemas;
   std::vector<RecordedSecret> secrets;
+  std::vector<RecordedSecret> in_backup;
   std::string name = options.path;
   bool has_state = true;
   bool is_encrypted = false;
@@ -221,7 +238,9 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
     name = read->path;
     has_state = read->found;
     is_encrypted = read->is_encrypted;
+    builtin::look_up_sensitive_outputs(read->state, schemas.providers);
     secrets = runtime::audit_state(read->state, schemas.providers);
+    if (secrets.empty() || is_encrypted) in_backup = audit_backup(name + ".backup", schemas.providers);
     note_remote_outputs(read->state);
   }
   report_faults(session, diags);
@@ -239,8 +258,18 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
     session.out().write(fmt::format("There is no state at {}.\n", printable(name)));
   else if (!options.json)
     show_text(secrets, origins, name, specification, is_encrypted, session);
-  if (options.strict && !secrets.empty() && !is_encrypted) session.exit_code = kError;
-  return secrets_json(secrets, origins, is_encrypted);
+  if (!options.json && !in_backup.empty())
+    session.out().write(fmt::format(
+        "The backup {0}.backup still holds {1} in plaintext. Give that file to `pravoc audit` for the list, and "
+        "delete it once you no longer need it.\n",
+        printable(name), in_backup.size() == 1 ? "a secret" : fmt::format("{} secrets", in_backup.size())));
+  if (options.strict && ((!secrets.empty() && !is_encrypted) || !in_backup.empty())) session.exit_code = kError;
+  Json out = secrets_json(secrets, origins, is_encrypted);
+  for (Json& secret : secrets_json(in_backup, {}, false)) {
+    secret["backup"] = true;
+    out.push_back(std::move(secret));
+  }
+  return out;
 }
 
 void audit_roots(const AuditOptions& options, Session& session) {

@@ -2,11 +2,12 @@
 
 #include <algorithm>
 
-#include "ir/schema/builtin_schemas.h"
 #include "ir/value/with_elements.h"
-#include "runtime/builtin/terraform/other_states.h"
+#include "runtime/builtin/terraform/sensitive_outputs.h"
 #include "runtime/diff/diff.h"
+#include "runtime/exec/core/selected_outputs.h"
 #include "runtime/exec/core/upstream_roots.h"
+#include "runtime/redact/secret_filter.h"
 
 namespace pravo::runtime {
 
@@ -31,40 +32,15 @@ Value mark_strings(const Value& value, llvm::function_ref<bool(std::string_view)
   });
 }
 
-// Null if this run has not read it.
-std::shared_ptr<const builtin::OtherState> state_behind(const PlanParts& parts, const Value& object) {
-  const auto* provider =
-      dynamic_cast<const builtin::StateReadingProvider*>(parts.registry.unconfigured(std::string(kBuiltinProvider)));
-  return provider == nullptr ? nullptr : provider->states().find(object.without_deep_marks());
-}
-
 }  // namespace
-
-bool may_read_declared_output(const PlanParts& parts, const Value& object) {
-  const Value* outputs = object.find("outputs");
-  if (outputs == nullptr || !outputs->is_keyed())
-    return outputs != nullptr && outputs->is_unknown() && !parts.has_paths;
-  const auto state = state_behind(parts, object);
-  return state != nullptr && std::ranges::any_of(state->outputs, [&](const auto& output) {
-           // A specification gets no sensitive output.
-           return (output.second.sensitive && !parts.has_paths) || hides_declared(output.second.hidden);
-         });
-}
 
 Value RemoteSecrets::mark_stored(const std::string& name, const StateOutput& output, const SecretCopies& relayed) {
   if (output.sensitive) return recorder_.mark_foreign(output.value);
-  const Value record = parse_record(output.hidden, recorder_.has_guesses());
-  TextSet shown;
-  record.walk([&](std::span<const PathStep> path, const Value& part) {
-    if (!any(part.marks())) shown.insert(scalar_text(part));
-    return path.empty() || path.back().name.view() != kDeclaredMember;
-  });
-  const Value marked = mark_strings(output.value, [&](std::string_view text) {
-    if (!record.is_null()) return any(record.deep_marks()) && !text.empty() && !shown.contains(text);
-    return recorder_.has_guesses() && !passes::is_identifier_text(text) && relayed.find(text) != nullptr;
-  });
-  if (hides_declared(output.hidden))
-    for (const Str& text : secret_texts({&marked, 1})) recorder_.mark_foreign(Value::string(text));
+  Value marked = with_recorded_secrets(output.value, output.hidden);
+  for (const Str& text : secret_texts({&marked, 1})) recorder_.mark_foreign(Value::string(text));
+  if (output.hidden.empty() && recorder_.has_guesses())
+    marked = mark_strings(
+        marked, [&](std::string_view text) { return !passes::is_identifier_text(text) && relayed.is_in(text); });
   return recorder_.mark_input(marked, passes::suspicion_of(name));
 }
 
@@ -92,17 +68,17 @@ Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
   // Any output of a state that only the apply reads may be sensitive.
   if (outputs != nullptr && outputs->is_unknown() && !with_.has_paths) return object.with_marks(MarkSet::Sensitive);
   if (outputs == nullptr || !outputs->is_keyed()) return object;
-  const auto state = state_behind(with_, object);
-  std::map<std::string, Value> stored;
-  if (state != nullptr) {
-    const SecretCopies relayed = relayed_values(*state);
-    for (const auto& [name, output] : state->outputs) stored[name] = mark_stored(name, output, relayed);
-  }
+  builtin::OtherStates* states = builtin::other_states_of(with_.registry);
+  const auto state = states == nullptr ? nullptr : states->find(object.without_deep_marks());
+  const SecretCopies relayed = state == nullptr ? SecretCopies() : relayed_values(*state);
+  // A saved plan keeps the secrets of other roots that are marked here.
+  const SelectedOutputs selected = selected_outputs(with_.order, reader.resource);
   const auto planned = with_.upstream.roots.find(reader);
   std::vector<Value> values(outputs->elements().begin(), outputs->elements().end());
   for (size_t i = 0; i < values.size(); ++i) {
     const std::string name(outputs->key(i).view());
     Value& value = values[i];
+    if (!with_.has_paths && !selected.may_include(name)) continue;
     if (planned != with_.upstream.roots.end()) {
       const PlannedRoot& root = *planned->second;
       if (root.outputs.contains(name) && root.outputs.at(name).sensitive) value = recorder_.mark_foreign(value);
@@ -110,7 +86,7 @@ Value RemoteSecrets::mark(const InstanceAddress& reader, const Value& object) {
         return root.secrets.contains(scalar_text(part)) ? recorder_.mark_foreign(part) : part;
       });
     } else if (state != nullptr && state->outputs.contains(name)) {
-      value = stored[name];
+      value = mark_stored(name, state->outputs.at(name), relayed);
     } else if (state == nullptr && !with_.has_paths && recorder_.has_guesses()) {
       value = mark_strings(value, std::not_fn(passes::is_identifier_text));
     }

@@ -6,9 +6,6 @@
 
 namespace pravo::runtime {
 
-// Whether the object of such a data source may have an output that comes from a declared secret.
-bool may_read_declared_output(const PlanParts& parts, const Value& object);
-
 class RemoteSecrets {
  public:
   RemoteSecrets(const PlanParts& parts, SecretRecorder& recorder);
