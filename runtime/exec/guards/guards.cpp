@@ -15,7 +15,7 @@ namespace pravo::runtime {
 namespace {
 
 void report_split_secrets(const FinishedPlan& with, Diagnostics& diags) {
-  report_diverging_secrets(with.plan, *with.context.order, with.providers, diags);
+  refuse_diverging_secrets(with.plan, *with.context.order, with.providers, diags);
 }
 
 constexpr void (*kGuards[])(const FinishedPlan&, Diagnostics&) = {

@@ -142,7 +142,7 @@ void check_hazard_views(const HazardRow& row, testing::PlanFixture& t, char expe
   CHECK(has(json, fmt::format(R"("code":"{}","severity":"error")", row.id)) == (expected == 'R'));
   CHECK(has(json, fmt::format(R"("code":"{}","severity":"warning")", row.id)) == (expected == 'W'));
   CHECK(has(json, R"("holds_data":true)") == holds_data);
-  const PublishedPlan published(t.plan, View::Text);
+  const PublishedPlan published(t.plan, View::Review);
   for (const auto render : {render_plan, render_summary}) {
     std::string text;
     render(published, {}, [&](std::string_view part) { text += part; });

@@ -4,6 +4,7 @@
 
 #include "runtime/exec/core/data_types.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
+#include "runtime/exec/plan/secrets/write_only_arguments.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/object_name.h"
 #include "runtime/plan/secret_flow.h"
@@ -105,8 +106,12 @@ bool Stakes::has_secret_beyond_configuration(const InstanceChange& destroy, cons
   const InstanceChange& create = successor != successors_.end() ? *successor->second : destroy;
   const NodeIndex block = create.after.is_compound() ? declared_block(with_.graph, create.address.resource) : kNoNode;
   if (block == kNoNode) return false;
-  // Each run generates another one, and only the object has kept it.
-  if (schema.any_write_only && !generators_of(block, *with_.context.order, with_.providers).empty()) return true;
+  // Each run generates another one, and only the object has kept it. A raised version asks for that.
+  if (schema.any_write_only && !generators_of(block, *with_.context.order, with_.providers).empty() &&
+      std::ranges::none_of(write_only_arguments(schema, create.after), [&](const WriteOnlyArgument& argument) {
+        return raises_version(destroy.before, create.after, argument);
+      }))
+    return true;
   // Somebody replaces a placeholder by hand, so the configuration does not look. Not every provider reads the real
   // secret back, so the stored value counts only under `ignore_changes = all`.
   if (const Value* unread = destroy.before.find("disable_read"); unread != nullptr && !is_unset(*unread)) return true;

@@ -106,7 +106,7 @@ def check_extra_arguments(root):
             + "locals {\nauthority = tls_self_signed_cert.authority.cert_pem\n"
               "request = tls_cert_request.request.cert_request_pem\n}\n")
     for type_name, argument in BUILTIN_ONLY.items():
-        for suffix, changes in (("_wo", {argument: "null", f"{argument}_wo": key}),
+        for suffix, changes in (("_wo", {argument: "null", f"{argument}_wo": key, f"{argument}_wo_version": "1"}),
                                 ("_wo_version", {argument: key, f"{argument}_wo_version": "1"})):
             side = directory(root, type_name + suffix, 'module "m" { source = "./directory" }\n')
             (side.path / "directory/main.tf").write_text(text + resource(type_name, "a", changes)

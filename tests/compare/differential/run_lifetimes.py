@@ -27,6 +27,7 @@ def token(name):
 
 
 def thing(name, milliseconds=100, more=""):
+    more += "; token_wo_version = 1" * ("token_wo" in more)
     return SLOW % (name, name, milliseconds, "".join(f"  {line}\n" for line in more.split("; ") if line))
 
 

@@ -92,7 +92,8 @@ CASES = {
                          'resource "tls_private_key" "a" {\n  algorithm = "ECDSA"\n  ecdsa_curve = "P384"\n}'], {}),
     "tls_cert_request": ([f'resource "tls_cert_request" "a" {{\n  private_key_pem = var.key\n  {SUBJECT}\n}}',
                           'resource "tls_cert_request" "a" {\n  private_key_pem_wo = var.secret\n  private_key_pem_wo_version = 1\n}'], {}),
-    "tls_self_signed_cert": ([SELF_SIGNED, SELF_SIGNED.replace("private_key_pem ", "private_key_pem_wo ").replace("var.key", "var.secret"),
+    "tls_self_signed_cert": ([SELF_SIGNED, SELF_SIGNED.replace("private_key_pem ", "private_key_pem_wo ")
+                              .replace("var.key", "var.secret\n  private_key_pem_wo_version = 1"),
                               SELF_SIGNED.replace("= 24", "= 24\n  early_renewal_hours = 1")], {}),
     "tls_locally_signed_cert": ([SELF_SIGNED + f"""
 resource "tls_cert_request" "a" {{

@@ -18,12 +18,14 @@ resource "lease_object" "first" {
   name     = "first"
   takes_ms = 2000
   token_wo = ephemeral.lease_token.main.token
+  token_wo_version = 1
 }
 """
 TWO = ONE + """
 resource "lease_object" "second" {
   name       = "second"
   token_wo   = ephemeral.lease_token.main.token
+  token_wo_version = 1
   depends_on = [lease_object.first]
 }
 """
@@ -52,6 +54,7 @@ resource "lease_object" "each" {
   count    = 4
   name     = "n${count.index}"
   token_wo = ephemeral.lease_token.each[count.index].token
+  token_wo_version = 1
 }
 """
 AFTER_A_SLOW_ONE = """
@@ -66,6 +69,7 @@ resource "terraform_data" "slow" {
 resource "lease_object" "user" {
   name     = terraform_data.slow.id
   token_wo = ephemeral.lease_token.main.token
+  token_wo_version = 1
 }
 """
 

@@ -107,7 +107,8 @@ class MaxAge(LeaseCase):
         self.assertCountEqual(self.log("open"), self.log("revoke"))
 
     def test_a_value_that_a_resource_uses_stays(self):
-        self.prepare(two_users("touch leases/objects/last") + thing("copy", "token_wo = local.main.token"))
+        self.prepare(two_users("touch leases/objects/last") +
+                     thing("copy", "token_wo = local.main.token", "token_wo_version = 1"))
         self.assertIn("not opened again, because `lease_object.copy` uses its block", self.applied(AT_ONCE, code=1))
         self.assertEqual(len(self.log("open")), 1)
 
@@ -136,7 +137,8 @@ class MaxAge(LeaseCase):
                 text += token(f"t{number}", ttl=ttl, issuer=rng.choice(["issuer", *names]))
                 names.append(f"t{number}")
             for number in range(6):
-                text += thing(f"o{number}", rng.random() < 0.1 and f"token_wo = local.{rng.choice(names)}.token",
+                text += thing(f"o{number}", rng.random() < 0.1 and
+                              f"token_wo = local.{rng.choice(names)}.token\ntoken_wo_version = 1",
                               provider=rng.choice(names), ms=rng.choice([0, 30, 150]),
                               after=number and rng.random() < 0.6 and f"lease_object.o{rng.randrange(number)}")
             self.fresh_directory()

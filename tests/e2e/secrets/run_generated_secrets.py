@@ -28,7 +28,7 @@ def request(name, host="a.test", version=1, key="ephemeral.tls_private_key.key.p
 class Recipients(ProjectCase):
     def divergences(self, text, *options):
         self.write(text)
-        lines = map(json.loads, self.out("plan", "-json", *options).splitlines())
+        lines = map(json.loads, self.out("plan", "-json", *options, code=None).splitlines())
         return [line["diagnostic"]["summary"] for line in lines
                 if line.get("diagnostic", {}).get("code") == "secret-diverges"]
 
@@ -39,17 +39,15 @@ class Recipients(ProjectCase):
                    "but `tls_cert_request.inner` keeps the old one"]
         for outer in (request("outer", "b.test"), request("outer", version=2)):
             self.assertEqual(self.divergences(KEY % "" + request("inner") + outer), message)
-        self.pravoc("plan", "-out=saved")
+        self.pravoc("plan", "-out=saved", code=1)
         self.assertIn(message[0], self.pravoc("show", "saved").stderr)
         for page in ("-markdown", "-html"):
             self.assertIn("keeps the old one [secret-diverges]", self.out("show", page, "saved"))
-        before = self.state_text()
-        self.assertIn("[secret-diverges]", self.pravoc("apply", "saved").stderr)
-        self.write("terraform.tfstate", before)
+        self.refused("secret-diverges", "apply", "-auto-approve")
         both = KEY % "" + request("inner", version=2) + request("outer", version=2)
         self.assertEqual(self.divergences(both), [])
         self.assertEqual(self.divergences(both, "-target=tls_cert_request.outer"), message)
-        self.says("plan -target=tls_cert_request.outer", "must leave out no recipient")
+        self.says("plan -target=tls_cert_request.outer", "must leave out no recipient", code=1)
         self.assertEqual(self.divergences(KEY % "" + request("outer", version=2)), [])
 
     def test_an_apply_fails_between_two_recipients(self):

@@ -24,6 +24,7 @@ $safe: safe.#Provider
 t: $lease.#Ephemeral.lease_token & {ttl_ms: 60000}
 _user: $safe.#Resource.safe_item & {
     secret_wo: json.Marshal({for part in strings.Split(t.token, ",") {(part): "Bearer \\(part)"}})
+    secret_wo_version: 1
 }
 gates: [Name=string]: $local.#Data.local_command & {
     command: "sh"

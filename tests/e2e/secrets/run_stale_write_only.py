@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
-"""A plan warns if one of its changes reaches a write-only argument that is not sent again, and is quiet otherwise."""
+"""A plan fails or warns if a change reaches a write-only argument that is not sent again, and is quiet otherwise."""
 import json
 import unittest
 
@@ -52,8 +52,9 @@ class WarningCase(ProjectCase):
 
     def warnings(self, *options, code="write-only-stale"):
         """By address."""
-        lines = map(json.loads, self.out("plan", "-json", *options).splitlines())
+        lines = map(json.loads, self.out("plan", "-json", *options, code=None).splitlines())
         found = [line["diagnostic"] for line in lines if line.get("diagnostic", {}).get("code") == code]
+        self.errors = {one["address"] for one in found if one["severity"] == "error"}
         return {one["address"]: one["summary"] for one in found}
 
 
@@ -72,6 +73,53 @@ class Routes(WarningCase):
         self.assertEqual(set(self.warnings("-var=host=two", "-target=terraform_data.db")), stale)
         self.assertEqual(self.warnings("-var=host=two", "-var=revision=2"), {})
         self.assertEqual(self.warnings("-var=host=two", "-destroy"), {})
+
+    def test_only_a_proved_change_is_an_error(self):
+        known = 'terraform_data.db["a"].input.host'
+        proved = {"known": known, "encoded": f"jsonencode([{known}])", "generated": "random_password.p.result"}
+        doubted = {"unknown": HOST, "lossy": f"length({known})", "compared": f'{known} == "x" ? "a" : "b"'}
+        text = DATABASES + block('resource "random_password" "p"', "length = 20", "keepers = { a = var.host }")
+        self.start(text + "".join(item(*pair) for pair in (proved | doubted).items()) +
+                   item("ignored", known, "lifecycle { ignore_changes = [secret_wo] }"))
+        self.assertEqual(set(self.warnings("-var=host=two")), {f"safe_item.{name}" for name in proved | doubted})
+        self.assertEqual(self.errors, {f"safe_item.{name}" for name in proved})
+        self.refused("write-only-stale", "apply", "-auto-approve", "-var=host=two")
+        self.apply("-var=host=two", "-var=revision=2")
+
+    def test_only_partners_of_a_generated_secret_are_an_error(self):
+        new = "ephemeral.random_password.p.result"
+        self.start(DATABASES + 'variable "n" { default = 1 }\nephemeral "random_password" "p" { length = 20 }\n' +
+                   "".join(item(name, new, "count = var.n", f'label = "{name}${{count.index}}"')
+                           for name in ("role", "store")) +
+                   item("other", f'var.n > 5 ? {new} : "fixed"'))
+        self.says("plan -var=n=2", "[secret-diverges]")
+        self.assertNotIn("safe_item.other", self.says(
+            "plan -replace=safe_item.role[0]", "raise `secret_wo_version` of `safe_item.store[0]`", code=1
+        ).partition("error:")[2])
+        self.assertNotIn("secret-diverges", self.says("plan -replace=safe_item.role[0] -var=revision=2"))
+
+    def test_a_target_cannot_leave_out_a_partner(self):
+        new = "random_password.p.result"
+        self.start(DATABASES + block('resource "random_password" "p"', "length = 20", "keepers = { a = var.host }") +
+                   item("role", new) + item("store", new))
+        options = ("apply", "-auto-approve", "-var=host=two", "-var=revision=2")
+        self.refused("write-only-stale", *options, "-target=safe_item.role")
+        self.pravoc(*options)
+
+    def test_a_variable_that_a_stored_argument_also_gets(self):
+        self.start(DATABASES + block('variable "word"', "sensitive = true", 'default = "first"') +
+                   block('resource "safe_item" "role"', "label = var.word") + item("store", "var.word") +
+                   item("other", '"fixed"'))
+        self.assertEqual(set(self.warnings("-var=word=second")), {"safe_item.store"})
+        self.assertEqual(self.errors, {"safe_item.store"})
+        self.assertEqual(self.warnings("-var=word=second", "-var=revision=2"), {})
+
+    def test_a_replacement_sends_a_variable_again(self):
+        self.environment["TF_VAR_word"] = "first"
+        self.start(DATABASES + 'variable "word" { ephemeral = true }\n' + item("a", "var.word") + item("b", "var.word"))
+        self.assertEqual((set(self.warnings("-replace=safe_item.a")), self.errors), ({"safe_item.b"}, set()))
+        self.write("new.tf", item("c", "var.word"))
+        self.assertEqual(self.warnings(), {})
 
     def test_only_the_instance_that_reads_the_change(self):
         values = {"each": "each.value.output.host", "key": "terraform_data.db[lower(each.key)].input.host",
@@ -172,12 +220,21 @@ class InVault(WarningCase):
         self.write(self.secret("login", 'sensitive("plain")'))
         self.says("plan", "No changes")
 
+    def test_a_generated_secret_that_is_read_back(self):
+        self.start(DATABASES + 'ephemeral "random_password" "p" { length = 20 }\n'
+                   + self.secret("store", "ephemeral.random_password.p.result", "var.revision")
+                   + block('ephemeral "vault_kv_secret_v2" "store"', 'mount = "secret"',
+                           "name = vault_kv_secret_v2.store.name")
+                   + self.secret("x", "ephemeral.vault_kv_secret_v2.store.data.host"))
+        self.refused("write-only-stale", "apply", "-auto-approve", "-var=revision=2")
+
     def test_a_secret_that_is_read_back(self):
         for link in ('name = vault_kv_secret_v2.store.name', 'name = "store"\ndepends_on = [vault_kv_secret_v2.store]'):
             self.start(DATABASES + self.secret("store", "var.host", "var.revision")
                        + block('ephemeral "vault_kv_secret_v2" "store"', 'mount = "secret"', link)
                        + "".join(self.secret(name, "ephemeral.vault_kv_secret_v2.store.data.host") for name in "xy"))
             self.assertEqual(set(self.warnings("-var=revision=2")), {"vault_kv_secret_v2.x", "vault_kv_secret_v2.y"})
+            self.assertEqual(self.errors, set())
             self.assertEqual(self.warnings("-replace=vault_kv_secret_v2.x", code="secret-diverges"), {})
 
 

@@ -90,6 +90,7 @@ variable "d" {{
 resource "safe_item" "i" {{
   label     = "harmless"
   secret_wo = "{SECRET}-3"
+  secret_wo_version = 1
 }}
 """)
     place.run("plan", "-out=saved")
@@ -99,7 +100,7 @@ resource "safe_item" "i" {{
 
 def check_environment_and_log(base):
     """The provider is started for its schemas, before variables are read."""
-    place = new_place(base, "children", variable("ephemeral") + 'resource "safe_item" "i" {\n  secret_wo = var.s\n}\n')
+    place = new_place(base, "children", variable("ephemeral") + 'resource "safe_item" "i" {\n  secret_wo = var.s\n  secret_wo_version = 1\n}\n')
     program = next(place.path.glob("mirror/*/*/safe/*/*/terraform-provider-*"))
     real = program.rename(place.path / "terraform-provider-safe")
     program.write_text(f"""#!/bin/sh
@@ -152,6 +153,7 @@ locals {
 }
 resource "safe_item" "user" {
   secret_wo = local.header
+  secret_wo_version = 1
   provisioner "local-exec" {
     command = "echo 0 during >> $LEASE_DIR/log; until [ -e close ]; do sleep 0.05; done"
   }

@@ -76,7 +76,7 @@ class DigestCase(ProjectCase):
         return self.apply(*options, **variables)
 
     def stale(self, *options, **variables):
-        lines = map(json.loads, self.out("plan", "-json", *options, **variables).splitlines())
+        lines = map(json.loads, self.out("plan", "-json", *options, code=None, **variables).splitlines())
         return {line["diagnostic"]["address"] for line in lines
                 if line.get("diagnostic", {}).get("code") == "write-only-stale"}
 
@@ -157,7 +157,7 @@ class Digests(DigestCase):
 
     def test_a_change_that_does_not_send_keeps_the_record(self):
         self.start(INPUTS + item("a", "var.fleeting", "label = var.host"), **KEY)
-        self.apply("-var=host=db-1", "-var=fleeting=new", **KEY)
+        self.apply("-var=host=db-1", **KEY)
         self.assertEqual(self.stale("-var=host=db-1", "-var=fleeting=new", **KEY), {"safe_item.a"})
         self.assertEqual(self.stale("-var=host=db-1", **KEY), set())
 
@@ -170,7 +170,7 @@ class Digests(DigestCase):
         for host, version, secret, key, warns in (("one", 1, 1, KEY, False), ("one", 1, 2, KEY, True),
                                                   ("two", 1, 1, KEY, True), ("two", 2, 2, KEY, False)):
             self.write("main.cue", SPECIFICATION % (host, version))
-            said = self.says("plan", LOGIN_SECRET=f"Harbour-Lamp-{secret}", **key)
+            said = self.says("plan", LOGIN_SECRET=f"Harbour-Lamp-{secret}", code=int(warns), **key)
             self.assertEqual("[write-only-stale]" in said, warns)
 
     def test_the_diff_names_what_is_sent(self):
@@ -184,7 +184,15 @@ class Digests(DigestCase):
     def test_an_unset_version(self):
         self.write(INPUTS + block('resource "safe_item" "a"', "count = 2", "secret_wo = var.fleeting"))
         self.pravoc("init")
-        self.assertEqual(self.says("plan", "has no `secret_wo_version`").count("[write-only-mistake]"), 1)
+        self.assertEqual(self.says("plan", "has no `secret_wo_version`", code=1).count("[write-only-mistake]"), 1)
+        self.says("check", "[write-only-version-missing]")
+        self.write(INPUTS + block('resource "safe_item" "a"', "secret_wo = null") + item("b", "var.fleeting"))
+        self.assertNotIn("[write-only", self.says("check") + self.says("plan"))
+
+    def test_a_source_that_may_differ_in_each_run_only_warns(self):
+        self.start(INPUTS + block('ephemeral "local_command" "now"', 'command = "date"', 'arguments = ["+%N"]')
+                   + item("a", "ephemeral.local_command.now.stdout"), **KEY)
+        self.says("apply -auto-approve", "[write-only-stale]", **KEY)
 
     def test_the_first_generated_value_of_an_existing_object(self):
         self.start(INPUTS + block('resource "safe_item" "a"'))
@@ -207,7 +215,7 @@ class InVault(DigestCase):
         return block('resource "vault_kv_secret_v2" "a"', 'mount = "secret"', 'name = "a"', *arguments)
 
     def test_histories(self):
-        """The server holds the configured value, or the plan has warned; and only then."""
+        """The server holds the configured value, or the plan has failed; and only then."""
         draw = random.Random(97)
         values = dict.fromkeys(("literal", "host", "fleeting", "declared", "file", "outside", "revision"), 1)
         for step in range(14):
@@ -225,8 +233,8 @@ class InVault(DigestCase):
             given = {f"TF_VAR_{name}": wanted[name] for name in ("host", "fleeting", "declared")} | KEY
             if not step:
                 self.pravoc("init")
-            warned = "[write-only-stale]" in self.says("plan -out=saved", **given)
-            self.pravoc("apply", "saved", **given)
+            warned = "[write-only-stale]" in self.says("plan -out=saved", code=None, **given)
+            self.pravoc("apply", "saved", code=int(warned), **given)
             held = self.vault.call("GET", "secret/data/a")["data"]["data"]
             self.assertEqual(warned, {name: held[name] for name in wanted} != wanted, values)
 
@@ -258,8 +266,8 @@ class InVault(DigestCase):
             given = {"FLEETING": wanted["fleeting"], "DECLARED": wanted["declared"], **key}
             if not step:
                 self.pravoc("init")
-            warned = "[write-only-stale]" in self.says(f"plan -out=saved -t host={wanted['host']}", **given)
-            self.pravoc("apply", "saved", **given)
+            warned = "[write-only-stale]" in self.says(f"plan -out=saved -t host={wanted['host']}", code=None, **given)
+            self.pravoc("apply", "saved", code=int(warned), **given)
             yield self.vault.call("GET", "secret/data/a")["data"]["data"], wanted, warned
 
     def test_an_ignored_twin(self):

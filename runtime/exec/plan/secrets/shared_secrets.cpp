@@ -10,8 +10,11 @@
 #include <llvm/ADT/STLExtras.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/walk.h"
 #include "passes/analysis/config_walk.h"
+#include "passes/analysis/write_only.h"
 #include "runtime/exec/core/instance_table.h"
+#include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/plan/secrets/write_only_arguments.h"
 
 namespace pravo::runtime {
@@ -26,6 +29,7 @@ struct WriteOnlyInput {
   EphemeralOrigin origin;
   const SchemaBlock* resource;
   std::string argument;  // "block.name"
+  std::string version;   // its name; empty if there is none
 
   bool is_sent_by(const InstanceChange& change) const {
     if (change.action != Action::Update) return sends(change, {});
@@ -52,10 +56,11 @@ std::vector<WriteOnlyInput> write_only_inputs(NodeIndex resource, Order& order, 
     if (attribute == nullptr ||
         !(attribute->write_only || (attribute->nested != nullptr && attribute->nested->block.any_write_only)))
       return;
+    const SchemaAttribute* version = passes::version_argument(*block, attribute->name);
     for (const NodeIndex source : order.uses.of_value(module, body.operand(object, field))) {
       const ResourceInfo& opened = order.graph.info(source);
       out.push_back({source, ephemeral_origin(providers.schema(opened.provider_address), program.text(opened.type)),
-                     &schema->block, path + attribute->name});
+                     &schema->block, path + attribute->name, version == nullptr ? "" : path + version->name});
     }
   };
   passes::for_each_argument(
@@ -97,16 +102,16 @@ class Recipients {
   }
 
   // A repeated source is taken to give each instance the secret with its own keys, as `ephemeral.x[each.key]` does.
-  void add(const InstanceAddress& address, bool rewritten) {
+  void add(const InstanceAddress& address, const std::string& version, bool rewritten) {
     std::vector<std::string> keys = keys_along(address);
     const bool has_keys = keys.size() >= levels_;
     keys.resize(levels_);
     Group& group = has_keys ? groups_[keys] : unkeyed_;
-    std::vector<std::string>& list = rewritten ? group.rewritten : group.kept;
-    if (list.empty() || list.back() != address.to_string()) list.push_back(address.to_string());
+    std::vector<Recipient>& list = rewritten ? group.rewritten : group.kept;
+    if (list.empty() || list.back().address != address) list.push_back({address, version});
   }
 
-  void report(bool is_partial, Diagnostics& diags) {
+  void report(const Plan& plan, bool may_refuse, Diagnostics& diags) {
     // It does not matter which instance a recipient without keys reads, if it differs from a recipient of each.
     const auto all_have = [&](auto list) {
       return !groups_.empty() &&
@@ -116,26 +121,58 @@ class Recipients {
     if (all_have(&Group::rewritten)) llvm::append_range(groups_.begin()->second.kept, unkeyed_.kept);
     for (const auto& [keys, group] : groups_) {
       if (group.rewritten.empty() || group.kept.empty()) continue;
-      auto report = diags.emit(order_.graph.info(source_).range, diag::SecretDiverges, order_.graph.address(source_),
+      const auto [pair, is_pair] = partners_in(group);
+      const auto& [rewritten, kept] = pair;
+      const std::string keeper = kept->address.to_string();
+      Diagnostics found;
+      auto report = found.emit(order_.graph.info(source_).range, diag::SecretDiverges, order_.graph.address(source_),
                                origin_ == EphemeralOrigin::Generated ? "generates" : "may generate",
-                               group.rewritten.front(), group.kept.front());
-      report.address(group.rewritten.front());
+                               rewritten->address.to_string(), keeper,
+                               kept->version.empty() ? fmt::format("replace `{}`, or raise its version,", keeper)
+                                                     : fmt::format("raise `{}` of `{}`", kept->version, keeper));
+      report.address(rewritten->address.to_string());
       if (origin_ == EphemeralOrigin::Unknown)
         report.note({}, "this is harmless if it returns the same value in every run");
-      if (is_partial)
+      if (plan.is_limited())
         report.note({}, "each run generates another value, so `-target` and `-exclude` must leave out no recipient");
-      for (size_t i = 1; i < std::min(group.kept.size(), kMostRecipientNotes); ++i)
-        report.note({}, fmt::format("`{}` keeps the old value too", group.kept[i]));
+      for (size_t i = 0; i < std::min(group.kept.size(), kMostRecipientNotes); ++i)
+        if (&group.kept[i] != kept)
+          report.note({}, fmt::format("`{}` keeps the old value too", group.kept[i].address.to_string()));
       if (group.kept.size() > kMostRecipientNotes)
         report.note({}, fmt::format("and {} more", group.kept.size() - kMostRecipientNotes));
+      found.set_severity(severity_of_unsent(plan, may_refuse && is_pair && origin_ == EphemeralOrigin::Generated));
+      diags.append(std::move(found));
     }
   }
 
  private:
-  struct Group {
-    std::vector<std::string> rewritten;
-    std::vector<std::string> kept;
+  struct Recipient {
+    InstanceAddress address;
+    std::string version;
   };
+  struct Group {
+    std::vector<Recipient> rewritten;
+    std::vector<Recipient> kept;
+  };
+
+  // A rewritten recipient and a kept one, and whether they belong together. Instances with other keys do not: a new
+  // user and its entry in a store may both get a new password, while the other users keep theirs.
+  static std::pair<std::pair<const Recipient*, const Recipient*>, bool> partners_in(const Group& group) {
+    std::multimap<std::vector<std::string>, const Recipient*> kept;
+    for (const Recipient& one : group.kept) kept.emplace(keys_along(one.address), &one);
+    for (const Recipient& one : group.rewritten) {
+      std::vector<std::string> keys = keys_along(one.address);
+      // Its partner has the same keys, more of them or fewer.
+      const auto after = kept.lower_bound(keys);
+      if (after != kept.end() && std::ranges::mismatch(keys, after->first).in1 == keys.end())
+        return {{&one, after->second}, true};
+      while (!keys.empty()) {
+        keys.pop_back();
+        if (const auto found = kept.find(keys); found != kept.end()) return {{&one, found->second}, true};
+      }
+    }
+    return {{&group.rewritten.front(), &group.kept.front()}, false};
+  }
 
   const Order& order_;
   NodeIndex source_;
@@ -145,19 +182,8 @@ class Recipients {
   Group unkeyed_;
 };
 
-}  // namespace
-
-std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers,
-                                  const InstanceChange* change) {
-  std::set<NodeIndex> out;
-  for (const WriteOnlyInput& input : write_only_inputs(resource, order, providers))
-    if (input.origin == EphemeralOrigin::Generated && (change == nullptr || input.is_sent_by(*change)))
-      out.insert(input.source);
-  return out;
-}
-
 void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry& providers, Diagnostics& diags,
-                              const State* applied) {
+                              const State* applied, bool may_refuse) {
   if (plan.mode != PlanMode::Normal || !order.uses.any()) return;
   std::map<NodeIndex, Recipients> by_source;
   std::map<NodeIndex, std::vector<WriteOnlyInput>> inputs;
@@ -167,10 +193,14 @@ void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry
     if (n == kNoNode) return;
     if (!inputs.contains(n)) inputs[n] = write_only_inputs(n, order, providers);
     for (const WriteOnlyInput& input : inputs[n]) {
-      if (input.origin == EphemeralOrigin::Stored) continue;
+      const auto traced = plan.ephemeral_inputs.find(address);
+      if (input.origin == EphemeralOrigin::Stored ||
+          (traced != plan.ephemeral_inputs.end() && !traced->second.contains(input.source)))
+        continue;
       const bool rewritten = change != nullptr && input.is_sent_by(*change) &&
                              (applied == nullptr || was_applied(*change, *applied, diags));
-      by_source.try_emplace(input.source, order, input.source, input.origin).first->second.add(address, rewritten);
+      by_source.try_emplace(input.source, order, input.source, input.origin)
+          .first->second.add(address, input.version, rewritten);
     }
   };
   std::set<InstanceAddress> planned;
@@ -185,7 +215,44 @@ void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry
       if (const InstanceAddress address{resource->address, instance.key};
           instance.current && !planned.contains(address))
         add(address, nullptr);
-  for (auto& [source, recipients] : by_source) recipients.report(plan.is_limited(), diags);
+  for (auto& [source, recipients] : by_source) recipients.report(plan, may_refuse, diags);
+}
+
+}  // namespace
+
+std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers,
+                                  const InstanceChange* change) {
+  std::set<NodeIndex> out;
+  for (const WriteOnlyInput& input : write_only_inputs(resource, order, providers))
+    if (input.origin == EphemeralOrigin::Generated && (change == nullptr || input.is_sent_by(*change)))
+      out.insert(input.source);
+  return out;
+}
+
+void trace_ephemeral_inputs(const PlanParts& parts, Plan& plan) {
+  if (!parts.order.uses.any()) return;
+  for (const InstanceChange& change : plan.changes) {
+    const ValueRef at = find_in_walk(parts.interpreter, parts.graph, change.address).instance;
+    const ResourceInfo* info = at.module == nullptr ? nullptr : resource_of(at.module->body(), at.inst);
+    const Schema* schema = info == nullptr ? nullptr : parts.walk.schema(*info);
+    if (schema == nullptr || !schema->block.any_write_only) continue;
+    std::set<uint32_t>& sources = plan.ephemeral_inputs[change.address];
+    ValueTracer(parts.interpreter)
+        .trace(config_of_instance(*at.module, at.instruction().payload, at.row), {},
+               [&](const ValueTracer::Step& step) {
+                 if (const Inst& inst = step.value.instruction(); inst.kind == OpKind::Ephemeral)
+                   sources.insert(parts.graph.resource(step.value.module->static_module, inst.payload));
+               });
+  }
+}
+
+void refuse_diverging_secrets(const Plan& plan, Order& order, provider::Registry& providers, Diagnostics& diags) {
+  report_diverging_secrets(plan, order, providers, diags, nullptr, true);
+}
+
+void warn_of_diverging_secrets(const Plan& plan, Order& order, provider::Registry& providers, Diagnostics& diags,
+                               const State* applied) {
+  report_diverging_secrets(plan, order, providers, diags, applied, false);
 }
 
 }  // namespace pravo::runtime

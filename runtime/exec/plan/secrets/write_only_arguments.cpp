@@ -65,12 +65,16 @@ std::vector<WriteOnlyArgument> write_only_arguments(const SchemaBlock& schema, c
   return out;
 }
 
+bool raises_version(const Value& before, const Value& after, const WriteOnlyArgument& argument) {
+  if (argument.version.empty()) return false;
+  const Value* old = follow_path(before, argument.version);
+  const Value* now = follow_path(after, argument.version);
+  return old == nullptr || now == nullptr || !old->without_deep_marks().equals_raw(now->without_deep_marks());
+}
+
 bool sends(const InstanceChange& change, const WriteOnlyArgument& argument) {
   if (change.action != Action::Update) return change.action == Action::Create || is_replace(change.action);
-  if (argument.version.empty()) return true;
-  const Value* before = follow_path(change.before, argument.version);
-  const Value* after = follow_path(change.after, argument.version);
-  return before == nullptr || after == nullptr || !before->without_deep_marks().equals_raw(after->without_deep_marks());
+  return argument.version.empty() || raises_version(change.before, change.after, argument);
 }
 
 EphemeralOrigin ephemeral_origin(const ProviderSchema* provider, std::string_view type) {

@@ -22,8 +22,14 @@ std::string argument_name(const Path& path);
 ValuePart part_at(const Path& path);
 // Those of an object, with one entry for each of its nested blocks.
 std::vector<WriteOnlyArgument> write_only_arguments(const SchemaBlock& schema, const Value& object);
+bool raises_version(const Value& before, const Value& after, const WriteOnlyArgument& argument);
 // Without a version argument, each update is taken to send it.
 bool sends(const InstanceChange& change, const WriteOnlyArgument& argument);
+
+// A secret that is proved to be changed and not sent stops a plan, unless that is never applied or belongs to a test.
+inline Severity severity_of_unsent(const Plan& plan, bool is_proved) {
+  return is_proved && plan.policy.stops_losses ? Severity::Error : Severity::Warning;
+}
 
 enum class EphemeralOrigin : uint8_t {
   Stored,     // it reads a managed object, and so has the same value in each run

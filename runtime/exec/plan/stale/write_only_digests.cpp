@@ -42,6 +42,11 @@ bool withhold_alike(std::string_view a, std::string_view b) {
   return !a.empty() && !b.empty() && a.substr(0, a.find(':')) == b.substr(0, b.find(':'));
 }
 
+std::string key_of(const RunContext& context) {
+  const std::string given(context.environment.get(kWriteOnlyKeyVariable));
+  return given.empty() && context.write_only_key ? context.write_only_key() : given;
+}
+
 }  // namespace
 
 std::string name_in_record(std::span<const WriteOnlyArgument> all, size_t index) {
@@ -51,13 +56,22 @@ std::string name_in_record(std::span<const WriteOnlyArgument> all, size_t index)
   return earlier == 0 ? name : fmt::format("{} {}", name, earlier);
 }
 
-WriteOnlyDigests::WriteOnlyDigests(const RunningWalk& with)
-    : with_(with), key_(with.context.environment.get(kWriteOnlyKeyVariable)) {}
+std::string variable_digest(const RunContext& context, const RootVariable& variable) {
+  const std::string key = hmac_sha256(key_of(context), fmt::format("variable {}", context.program.text(variable.name)));
+  return fmt::format(
+      "{} {}", shortened(hmac_sha256(key, "check")),
+      shortened(hmac_sha256(hmac_sha256(key, "value"), text_to_digest(variable.value).value_or(Str()).view())));
+}
+
+const std::string& WriteOnlyDigests::key() {
+  if (key_.empty()) key_ = key_of(with_.context);
+  return key_;
+}
 
 const passes::SecretSources* WriteOnlyDigests::sources() {
   const RunContext& context = with_.context;
-  if (!sources_ && context.find_secret_sources) {
-    sources_.emplace(context.secret_sources ? *context.secret_sources : *context.find_secret_sources());
+  if (!sources_ && context.secret_sources) {
+    sources_.emplace(context.secret_sources());
     for (const auto& [name, file] : with_.plan.review.input_files)
       if (const NameId id = context.program.names->find(name); id.valid()) sources_->input_files[id] = file;
   }
@@ -82,36 +96,41 @@ std::string WriteOnlyDigests::public_digest(const InstanceAddress& address, cons
   return withheld == 0 ? "" : fmt::format("{}:{}", withheld, shortened(sha256(text->view())));
 }
 
-bool WriteOnlyDigests::has_generated_input(const InstanceAddress& address, const Path& path) const {
+std::set<EphemeralOrigin> WriteOnlyDigests::origins_of(const InstanceAddress& address, const Path& path) const {
   const DependencyGraph& graph = with_.context.order->graph;
   const ValueRef at = find_in_walk(with_.interpreter, graph, address).instance;
-  if (at.module == nullptr) return true;
-  bool found = false;
+  if (at.module == nullptr) return {EphemeralOrigin::Generated};
+  std::set<EphemeralOrigin> out;
   const ValueRef config = config_of_instance(*at.module, at.instruction().payload, at.row);
   ValueTracer(with_.interpreter).trace(config, part_at(path), [&](const ValueTracer::Step& step) {
     const Inst& inst = step.value.instruction();
     // `terraform.applying` differs between a plan and its apply.
-    found = found || inst.kind == OpKind::Meta || is_generated_anew(with_.context.program, inst) ||
-            (inst.kind == OpKind::Ephemeral &&
-             is_generated_anew(with_, graph.resource(step.value.module->static_module, inst.payload)));
+    if (inst.kind == OpKind::Meta || is_generated_anew(with_.context.program, inst))
+      out.insert(EphemeralOrigin::Generated);
+    if (inst.kind != OpKind::Ephemeral) return;
+    const NodeIndex source = graph.resource(step.value.module->static_module, inst.payload);
+    const ResourceInfo& info = graph.info(source);
+    out.insert(is_generated_anew(with_, source) ? EphemeralOrigin::Generated
+                                                : ephemeral_origin(with_.registry.schema(info.provider_address),
+                                                                   with_.context.program.text(info.type)));
   });
-  return found;
+  return out;
 }
 
 std::string WriteOnlyDigests::keyed_digest(const InstanceAddress& address, const Path& path, const Value& value,
                                            std::string_view salt) {
-  if (key_.empty()) return {};
+  if (key().empty()) return {};
   std::optional<Value> lasting = value;
-  if (has_generated_input(address, path)) {
+  if (origins_of(address, path).contains(EphemeralOrigin::Generated)) {
     if (!lasting_inputs_) lasting_inputs_.emplace(with_, nullptr);
     lasting = lasting_inputs_->argument(address, path);
   }
   const std::optional<Str> text = text_to_digest(lasting);
-  return text ? shortened(hmac_sha256(hmac_sha256(key_, fmt::format("value {}", salt)), text->view())) : "";
+  return text ? shortened(hmac_sha256(hmac_sha256(key(), fmt::format("value {}", salt)), text->view())) : "";
 }
 
-std::string WriteOnlyDigests::key_check(std::string_view salt) const {
-  return shortened(hmac_sha256(key_, fmt::format("check {}", salt)));
+std::string WriteOnlyDigests::key_check(std::string_view salt) {
+  return shortened(hmac_sha256(key(), fmt::format("check {}", salt)));
 }
 
 std::string WriteOnlyDigests::record(const InstanceChange& change, const SchemaBlock& schema, const Value& config,
@@ -126,7 +145,7 @@ std::string WriteOnlyDigests::record(const InstanceChange& change, const SchemaB
       entry = remote::JsonView(earlier)[name].raw();
     } else if (const Value* value = given(config, arguments[i])) {
       // The salt hides which objects have one secret.
-      const std::string salt = key_.empty() ? "" : new_uuid();
+      const std::string salt = key().empty() ? "" : new_uuid();
       const std::string keyed = keyed_digest(change.address, arguments[i].path, *value, salt);
       const std::string open = public_digest(change.address, arguments[i].path);
       if (!keyed.empty())
@@ -150,19 +169,23 @@ DigestComparisons WriteOnlyDigests::compare(const InstanceAddress& address, cons
     const std::string name = name_in_record(arguments, i);
     const remote::JsonView entry = remote::JsonView(recorded)[name];
     const std::string salt = entry["salt"].text();
-    const bool has_key = !key_.empty() && entry["key_check"].text() == key_check(salt);
-    if (const std::string keyed = has_key ? keyed_digest(address, arguments[i].path, *value, salt) : "";
-        !keyed.empty()) {
-      if (keyed != entry["keyed"].text()) out[name] = DigestComparison::Differs;
+    const bool has_key = !key().empty() && entry["key_check"].text() == key_check(salt);
+    const std::string keyed = has_key ? keyed_digest(address, arguments[i].path, *value, salt) : "";
+    if (!keyed.empty() && keyed == entry["keyed"].text()) {
+      out[name] = DigestComparison::Equal;
       continue;
     }
     const std::string open = public_digest(address, arguments[i].path);
     const bool is_comparable = withhold_alike(open, entry["public"].text());
     if (is_comparable && open != entry["public"].text())
       out[name] = DigestComparison::Differs;
+    else if (!keyed.empty())
+      out[name] = origins_of(address, arguments[i].path).contains(EphemeralOrigin::Unknown)
+                      ? DigestComparison::MayDiffer
+                      : DigestComparison::Differs;
     else if (!salt.empty() && !has_key)
       out[name] = DigestComparison::OtherKey;
-    else if (!has_key && (!key_.empty() || (!open.empty() && !is_comparable)))
+    else if (!has_key && (!key().empty() || (!open.empty() && !is_comparable)))
       out[name] = DigestComparison::NoRecord;
   }
   return out;

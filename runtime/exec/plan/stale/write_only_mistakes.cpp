@@ -19,9 +19,12 @@ std::vector<std::string> WriteOnlyMistakes::check(NodeIndex resource, const Inst
     const Value* value = follow_path(object, path);
     return value == nullptr || value->is_null();
   };
-  const auto warn = [&](const std::string& name, const std::string& what, std::string help) {
-    if (reported_.emplace(resource, name + what).second)
-      with_.diags.emit(info.range, diag::WriteOnlyMistake, name, address, what).address(address).help(std::move(help));
+  const auto warn = [&](const std::string& name, const std::string& what, std::string help, bool is_proved = false) {
+    if (!reported_.emplace(resource, name + what).second) return;
+    Diagnostics found;
+    found.emit(info.range, diag::WriteOnlyMistake, name, address, what).address(address).help(std::move(help));
+    found.set_severity(severity_of_unsent(with_.plan, is_proved));
+    with_.diags.append(std::move(found));
   };
   std::vector<std::string> sent;
   for (const WriteOnlyArgument& argument : write_only_arguments(schema, config)) {
@@ -31,7 +34,7 @@ std::vector<std::string> WriteOnlyMistakes::check(NodeIndex resource, const Inst
     const std::string version = argument_name(argument.version);
     if (!version.empty() && is_unset(config, argument.version))
       warn(name, fmt::format("has no `{}`, so the provider may never send it", version),
-           fmt::format("set `{} = 1`, and raise it with each new value", version));
+           fmt::format("set `{} = 1`, and raise it with each new value", version), true);
     if (change.action != Action::Update) continue;
     const auto is_twin = [&](const Path& ignored) { return argument_name(ignored) + "_wo" == name; };
     if (const auto twin = std::ranges::find_if(info.ignore_changes, is_twin);

@@ -1,4 +1,4 @@
-// Warns of a change that does not do with a write-only argument what its author expects.
+// Reports a change that does not do with a write-only argument what its author expects.
 #pragma once
 
 #include <set>
