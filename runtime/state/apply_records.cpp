@@ -30,6 +30,7 @@ std::string format_apply_records(const ApplyRecords& records) {
   out.optional_text("key", records.deployment.key);
   if (!objects.empty()) out.raw("drift", objects.object());
   if (!records.defaulted.empty()) out.raw("defaulted", json_list(records.defaulted, json_text));
+  out.optional_text("write_only_key", records.write_only_key);
   return out.empty() ? "" : out.object();
 }
 
@@ -43,6 +44,8 @@ ApplyRecords parse_apply_records(std::string_view text) {
       out.deployment.is_finished = read_flag(reader);
     else if (key == "key")
       out.deployment.key = read_text(reader);
+    else if (key == "write_only_key")
+      out.write_only_key = read_text(reader);
     else if (key == "defaulted")
       read_elements(reader, [&] { out.defaulted.insert(read_text(reader)); });
     else if (key == "drift")

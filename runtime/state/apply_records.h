@@ -32,6 +32,7 @@ struct ApplyRecords {
   DriftRecord drift;
   // The variables that had their defaults, in a state with data or keys. Another one that is not set has fallen back.
   std::set<std::string> defaulted{};
+  std::string write_only_key{};  // in an encrypted state: the envelope of the key for InstanceObject::write_only
 };
 
 // JSON; empty if there is nothing to record.

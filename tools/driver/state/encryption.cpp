@@ -21,8 +21,8 @@ class CipherBuilder {
 
   Encryption build() {
     Encryption out;
-    if (Methods state = methods_of(settings_.state); !state.empty())
-      out.state = encryption::make_cipher(std::move(state));
+    const Methods state = methods_of(settings_.state);
+    if (!state.empty()) out.state = encryption::make_cipher(state);
     Methods remote;
     for (const auto& [name, target] : settings_.remote_states)
       for (encryption::Method& method : methods_of(target))
@@ -32,7 +32,9 @@ class CipherBuilder {
       remote.emplace_back();
       out.remote_states = encryption::make_reading_cipher(std::move(remote), "a data source only reads");
     }
-    out.plan = plan_cipher();  // last, when it is known which variables hold secrets
+    out.plan = plan_cipher(state);  // last, when it is known which variables hold secrets
+    out.secrets = std::move(secrets_);
+    out.has_plan_block = settings_.plan.has_value();
     out.enforces_plan = settings_.plan && settings_.plan->enforced;
     out.is_unused = !settings_.parts.empty() && !out.state && !out.plan && !out.remote_states;
     return out;
@@ -42,9 +44,14 @@ class CipherBuilder {
   using Methods = std::vector<encryption::Method>;
   using Provider = std::shared_ptr<encryption::KeyProvider>;
 
-  std::shared_ptr<const runtime::Cipher> plan_cipher() {
-    Methods methods = methods_of(settings_.plan);
-    if (scope_.stored_secrets().empty() || (!methods.empty() && methods.front().keys != nullptr))
+  std::shared_ptr<const runtime::Cipher> plan_cipher(const Methods& of_state) {
+    const auto encrypts = [](const Methods& methods) { return !methods.empty() && methods.front().keys != nullptr; };
+    Methods methods = !settings_.plan && encrypts(of_state) ? of_state : methods_of(settings_.plan);
+    if (!encrypts(methods) && encrypts(of_state) && !methods.empty())
+      return encryption::make_reading_cipher(std::move(methods),
+                                             "the plan would hold a copy of the encrypted state in plain text; remove "
+                                             "the `plan` block, or give it a method with a key");
+    if (scope_.stored_secrets().empty() || encrypts(methods))
       return methods.empty() ? nullptr : encryption::make_cipher(std::move(methods));
     if (methods.empty()) methods.emplace_back();
     return encryption::make_reading_cipher(
@@ -165,8 +172,10 @@ class CipherBuilder {
     auto add = [&](const load::Name& name, auto evaluate) {
       const std::string_view text = c_.names.text(name.id);
       const auto setting = std::ranges::find(known, text, &remote::Setting::name);
-      if (std::optional<Value> value = evaluate(secret || (setting != known.end() && setting->secret)))
-        entries.emplace_back(Str(c_.names.text(name.id)), std::move(*value));
+      const bool is_secret = secret || (setting != known.end() && setting->secret);
+      std::optional<Value> value = evaluate(is_secret);
+      if (value && is_secret) secrets_.push_back(value->with_marks(MarkSet::Sensitive));
+      if (value) entries.emplace_back(Str(c_.names.text(name.id)), std::move(*value));
     };
     for (const load::Attribute& attribute : body.attributes)
       add(attribute.name, [&](bool is_secret) { return scope_.evaluate(attribute.value, is_secret); });
@@ -199,6 +208,7 @@ class CipherBuilder {
   std::map<std::string, encryption::Method> methods_;
   std::map<std::string, Provider> providers_;
   std::vector<std::string> open_providers_;
+  std::vector<Value> secrets_;
   std::map<std::string, std::string> entries_;  // the key provider behind each name in the metadata
 };
 

@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from encrypted import METHOD, PLAIN, SETTINGS, STATE, Encrypted, pbkdf2, with_fallback
+from encrypted import METHOD, PLAIN, SETTINGS, Encrypted, pbkdf2, with_fallback
 
 SECRETS = """
 resource "tls_private_key" "signing" { algorithm = "ED25519" }
@@ -31,7 +31,7 @@ class Audit(Encrypted):
         self.assertEqual({one["encrypted"] for one in json.loads(self.out("audit", "-json"))["secrets"]}, {True})
 
     def test_a_plan_is_judged_by_its_own_file(self):
-        for settings, code in ((pbkdf2() + METHOD + STATE, 1), (SETTINGS, 0)):
+        for settings, code in (("", 1), (MIGRATION, 0), (SETTINGS, 0)):
             self.configure(settings, SECRETS)
             self.apply()
             self.pravoc("plan", "-out=saved")

@@ -41,9 +41,6 @@ class Files(Encrypted):
         self.configure(pbkdf2() + METHOD)
         self.assertIn("no `state` block [not-encrypted]", " ".join(self.pravoc("plan").stderr.split()))
         self.configure(pbkdf2() + METHOD + STATE)
-        self.assertNotIn("not-encrypted", self.pravoc("plan").stderr)
-        self.assertIn("no `plan` block [not-encrypted]", " ".join(self.pravoc("plan", "-out=p").stderr.split()))
-        self.configure(pbkdf2() + METHOD + PLAIN + STATE + "plan { method = method.unencrypted.plain }\n")
         self.assertNotIn("not-encrypted", self.pravoc("plan", "-out=p").stderr)
 
     def test_kill_and_recovery(self):
@@ -176,9 +173,9 @@ class PassphraseVariable(Encrypted):
                        RESOURCE + f'variable "p" {{ {declaration} }}\nlocals {{ p = var.p }}\n')
 
     def test_a_plain_plan_would_store_it(self):
-        self.use("")
+        self.use(PLAIN + "plan { method = method.unencrypted.plain }\n")
         self.apply(f"-var=p={PASSPHRASE}")
-        self.assertIn("ephemeral", self.refused("encryption-failed", "plan", "-out=p", TF_VAR_p=PASSPHRASE).stderr)
+        self.assertIn("plain", self.refused("encryption-failed", "plan", "-out=p", TF_VAR_p=PASSPHRASE).stderr)
         self.assert_nothing_in_clear()
 
     def test_ephemeral(self):
