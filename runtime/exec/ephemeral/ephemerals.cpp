@@ -1,5 +1,6 @@
 // How ephemeral resources are opened: on demand, each instance by a task of its own.
 #include "runtime/exec/ephemeral/ephemerals.h"
+#include "runtime/plan/secret_flow.h"
 
 #include <algorithm>
 #include <cstring>
@@ -387,6 +388,7 @@ void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& co
       r.provider_address == kBuiltinProvider ? tunnel_secrets(told, output.result) : without_open_parts(value, told);
   value = as_referenced(with_.context.program, value, config);
   with_.reporter.secrets().add(opening->secret);
+  if (opening->lease && output.private_data.empty()) note_lasting_login(*opening, output.result);
   with_.reporter.secrets().add_notes(output.private_data);
   explicit_bzero(output.private_data.data(), output.private_data.size());
   const ModuleBody& body = e.module->body();
@@ -412,6 +414,23 @@ void Ephemerals::opened(const std::shared_ptr<Opening>& opening, const Value& co
     finish(e, std::move(value));
   if (std::exchange(e.held_to_open, false)) lifetimes_.release(e.use);
   lifetimes_.close_if_unneeded(index);
+}
+
+// Without private data, the provider has nothing to revoke a lease by. Vault ends a lease with the token that got it.
+void Ephemerals::note_lasting_login(const Opening& opening, const Value& result) {
+  const auto type_of = [&](const Opening& one) {
+    return with_.context.program.text(info(instances_[one.instance]).type);
+  };
+  const Value* lease = result.is_keyed() ? result.find("lease_id") : nullptr;
+  const bool has_lease =
+      type_of(opening) == "vault_database_secret" || (lease != nullptr && !scalar_text(*lease).empty());
+  const bool revokes_token = opening.issuer != nullptr &&
+                             std::ranges::any_of(opening.issuer->sources,
+                                                 [&](const auto& source) { return type_of(*source) == "vault_token"; });
+  if (!type_of(opening).starts_with("vault_") || !has_lease || revokes_token || std::exchange(has_noted_login_, true))
+    return;
+  const Instance& e = instances_[opening.instance];
+  with_.diags.emit(info(e).range, diag::LoginStaysValid, address(e).resource.static_text());
 }
 
 // It will not be opened.

@@ -159,6 +159,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   bool is_valid(const Instance& e, const Value& config);
   void opened(const std::shared_ptr<Opening>& opening, const Value& config, OpenOutput output);
   void finish(Instance& e, Value value);
+  void note_lasting_login(const Opening& opening, const Value& result);
   void give_up(Instance& e);
   void fail(Instance& e);
   Row& row(Instance& e) { return e.use.recorded ? e.recorded : with_.table.group(*e.module, e.resource).rows[e.row]; }
@@ -215,6 +216,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   const std::shared_ptr<Progress> progress_ = std::make_shared<Progress>();
   Leases leases_;
   bool keeps_closed_ = false;
+  bool has_noted_login_ = false;
 };
 
 }  // namespace pravo::runtime

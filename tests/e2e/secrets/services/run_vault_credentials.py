@@ -9,6 +9,7 @@ import pathlib
 import servers
 from harness import require
 from real_project import RealProject
+from waiting import wait_until
 
 HERE = pathlib.Path(__file__).resolve().parent
 
@@ -41,6 +42,16 @@ def life_cycle(project, existing, issued):
         require("no secret is stored or shown", not project.places_of(secret), project.places_of(secret))
 
 
+def logins_end_with_their_token(vault, project, logins):
+    earlier = logins()
+    token = vault.call("POST", "auth/token/create", {"ttl": "1h"})["auth"]["client_token"]
+    errors = project.run("apply", "-auto-approve", '-var=names=["red"]', VAULT_TOKEN=token).stderr
+    require("one note says that the logins stay valid", errors.count("[login-stays-valid]") == 1, errors)
+    require("and they do", logins() - earlier)
+    vault.call("POST", "auth/token/revoke", {"token": token})
+    wait_until(lambda: not logins() - earlier, "the revocation of the token has ended them")
+
+
 def postgresql(vault):
     with RealProject(HERE / "postgresql", "vault", "postgresql") as project, servers.PostgreSQL() as database:
         database.query("CREATE TABLE issued (password text)")
@@ -57,6 +68,8 @@ def postgresql(vault):
         life_cycle(project,
                    existing=lambda: database.query("SELECT rolname FROM pg_roles WHERE rolname ~ '^team_' ORDER BY 1"),
                    issued=lambda: database.query("SELECT password FROM issued"))
+        logins_end_with_their_token(vault, project, lambda: set(database.query(
+            "SELECT rolname FROM pg_roles WHERE rolname ~ '^v-'")))
 
 
 def consul(vault):
