@@ -27,6 +27,7 @@ struct ProvisionerCall {
   Value config;                // as the type's schema says, without marks
   Value connection;            // as connection_schema() says, without marks; null: there is none
   bool holds_secrets = false;  // its configuration has marked values, so that nothing it puts out may be shown
+  bool has_new_host = false;   // this run may have created it, so known_hosts may list an earlier owner of its address
 };
 
 // What provisioners have around them.

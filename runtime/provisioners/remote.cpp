@@ -96,7 +96,7 @@ ssh::Target Remote::target(bool bastion) const {
     return text.starts_with('[') && text.ends_with(']') ? text.substr(1, text.size() - 2) : text;
   };
   ssh::Target out;
-  out.trust = ssh::HostTrust::Any;
+  out.trust = call_.has_new_host ? ssh::HostTrust::Any : ssh::HostTrust::KnownOrNew;
   ssh::Credentials& login = out.credentials.emplace_back();
   login.agent = flag_or(c, "agent", true);
   out.address.host = host("host");

@@ -1,6 +1,7 @@
 #include "runtime/exec/apply/apply_provisioners.h"
 
 #include <algorithm>
+#include <array>
 #include <unordered_set>
 #include <utility>
 
@@ -9,6 +10,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
 #include "ir/schema/builtin_schemas.h"
+#include "runtime/exec/core/declared_block.h"
 #include "runtime/plan/object_parts.h"
 
 namespace pravo::runtime {
@@ -80,6 +82,20 @@ void Provisioners::tell_output() {
   }
 }
 
+// Whether this apply creates the object, or one that it depends on, outside of the state and the local machine.
+bool Provisioners::follows_create(const InstanceAddress& address) const {
+  const DependencyGraph& graph = with_.context.order->graph;
+  const NodeIndex own = declared_block(graph, address.resource);
+  return std::ranges::any_of(with_.plan.changes, [&](const InstanceChange& change) {
+    const auto has_prefix = [&](std::string_view prefix) { return change.address.resource.type.starts_with(prefix); };
+    if ((change.action != Action::Create && !is_replace(change.action)) ||
+        std::ranges::any_of(std::array{"terraform_", "null_", "random_", "local_", "time_", "tls_"}, has_prefix))
+      return false;
+    const NodeIndex other = declared_block(graph, change.address.resource);
+    return own != kNoNode && other != kNoNode && (own == other || graph.depends_on(own, other));
+  });
+}
+
 // Goes on with the next one. It comes back here after each, and when what a configuration waited for is there.
 void Provisioners::provision(TaskId task) {
   Provisioning& provisioning = running_.at(task);
@@ -90,6 +106,7 @@ void Provisioners::provision(TaskId task) {
   auto call = std::make_shared<ProvisionerCall>();
   call->type = with_.context.program.text(info.type);
   const bool remote = call->type != "local-exec";
+  call->has_new_host = remote && !info.on_destroy && follows_create(provisioning.address);
   for (bool connection : {false, true}) {
     InstId inst = connection ? info.connection : info.config;
     if (connection && (!remote || !inst.valid())) continue;
@@ -109,7 +126,8 @@ void Provisioners::provision(TaskId task) {
     if (!connection)
       call->holds_secrets =
           any(config.deep_marks()) ||
-          std::ranges::count(with_.review.secret_provisioners, where + ' ' + std::to_string(inst.index)) > 0;
+          (!with_.context.shows_sensitive &&
+           std::ranges::count(with_.plan.review.secret_provisioners, where + ' ' + std::to_string(inst.index)) > 0);
     if (!connection && !call->holds_secrets) with_.reporter.add_provisioner(provisioning.address, config);
     with_.reporter.secrets().add(config);
     (connection ? call->connection : call->config) = config.without_deep_marks();

@@ -16,7 +16,7 @@ class Provisioners {
  public:
   struct Collaborators {
     const RunContext& context;
-    const ReviewRecord& review;
+    const Plan& plan;
     Diagnostics& diags;
     Walk& walk;
     TrackingHost& host;
@@ -55,6 +55,7 @@ class Provisioners {
   };
   class OutputQueue;
 
+  bool follows_create(const InstanceAddress& address) const;
   void provision(TaskId task);
 
   const Collaborators with_;

@@ -5,6 +5,7 @@
 import subprocess
 import unittest
 
+from harness import built
 from host_case import HostCase
 from sshd import with_mounts
 
@@ -70,6 +71,18 @@ class KnownHosts(HostCase):
             with self.subTest(text):
                 self.expect(self.sshd, self.home_with(text.replace("KEY", "<host>")), "known")
                 self.expect(self.sshd, self.home_with(text.replace("KEY", "<other>")), "refused", CHANGED)
+
+    def test_a_provisioner_refuses_only_a_contradiction(self):
+        script = self.sshd.connection("").replace("60s", "2s") + 'provisioner "remote-exec" { inline = ["true"] }'
+        resource = 'resource "terraform_data" "a" {%s\n}\n' % script
+        for text, error in ("", ""), ("HOST <host>\n", ""), ("HOST <other>\n", CHANGED):
+            errors = self.pravoc(self.home_with(text), resource, "apply", "-auto-approve")
+            self.assertEqual((bool(errors), error in errors), (bool(error), True), errors)
+        machine = 'terraform {\nrequired_providers { depot = { source = "acme/depot" } }\n}\n'
+        machine += 'resource "depot_item" "machine" { name = "a" }\n'
+        machine += resource.replace("{", "{\ndepends_on = [depot_item.machine]\n", 1)
+        home, program = self.home_with("HOST <other>\n"), built("PRAVOC_WITH_TEST_PROVIDER")
+        self.assertEqual(self.pravoc(home, machine, "apply", "-auto-approve", program=program), "")
 
     def test_files(self):
         for text, *result in FILES:
