@@ -27,8 +27,11 @@
 #include "runtime/exec/guards/side_effects.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
+#include "runtime/exec/plan/secrets/stored_reads.h"
 #include "runtime/exec/plan/staging/pending_replacements.h"
 #include "runtime/exec/plan/staging/staging.h"
+#include "runtime/exec/plan/stale/write_only_digests.h"
+#include "runtime/exec/providers/server_variables.h"
 #include "runtime/plan/state_credentials.h"
 #include "runtime/plan/verify.h"
 #include "runtime/plugins.h"
@@ -164,6 +167,7 @@ void record_variables(const RunContext& context, Plan& plan) {
     variable.name = name;
     if (given != context.variables.end()) {
       variable.value = given->value;
+      variable.source = given->insisted ? PlanVariable::Source::Option : PlanVariable::Source::Implicit;
       variable.shown = given->as_given ? *given->as_given : given->value;
     } else if (has_default) {
       variable.value = root.constant(root.operand(info.inst, 0));
@@ -195,6 +199,7 @@ Plan empty_plan(const RunContext& context, const provider::Registry& providers, 
   plan.dialect = context.program.dialect;
   plan.source_digest = context.source_digest;
   plan.hidden_outputs = context.hidden_outputs;
+  for (const std::string& address : needed) add_server_variables(address, context.environment, plan.server_variables);
   for (const std::string& address : needed)
     if (const provider::Release& release = providers.release(address); !release.version.empty())
       plan.providers.emplace(address, release);
@@ -293,6 +298,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   Diagnostics found;
   result.interrupted = !walk_in_stages(context, providers, options, needed, std::move(prior), plan, found);
   if (!result.interrupted) run_safeguards(context, providers, options, plan, found);
+  drop_unread_secrets(context, providers, plan);
   builtin::withhold_credentials(plan);
   if (options.is<ImportPlan>()) {
     // Nothing else is told, and nothing else changes.
@@ -332,7 +338,7 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
   ApplyWalk walk(context, providers, found, plan, writer, result);
   walk.apply();
   result.ok = !found.has_errors();
-  if (!result.ok) report_diverging_secrets(plan, *context.order, providers, found, &result.state);
+  if (!result.ok) warn_of_diverging_secrets(plan, *context.order, providers, found, &result.state);
   diags.append(std::move(found));
   return result;
 }
@@ -351,6 +357,8 @@ bool check_apply(const RunContext& context, const provider::Registry& providers,
     diags.emit({}, diag::PlanOfOtherProvider, address, planned.version,
                same_version ? "a different package of that version" : now.version);
   }
+  for (const std::string& name : changed_server_variables(plan.server_variables, context.environment))
+    diags.emit({}, diag::PlanOfOtherServer, name);
   // A plan that was made before there was a state has no lineage.
   if (!plan.prior.lineage.empty() && plan.prior.lineage != current.lineage)
     diags.emit({}, diag::PlanOfOtherState);
@@ -373,7 +381,15 @@ bool check_apply(const RunContext& context, const provider::Registry& providers,
           std::find(plan.ephemeral_given.begin(), plan.ephemeral_given.end(), name) != plan.ephemeral_given.end();
       if (planned && now == nullptr) diags.emit(info.range, diag::EphemeralVariableMissing, name);
       if (!planned && now != nullptr) diags.emit(info.range, diag::EphemeralVariableNew, name);
-      if (planned && now != nullptr) variables.push_back(*now);
+      if (!planned || now == nullptr) continue;
+      variables.push_back(*now);
+      if (const auto fixed = plan.partly_sent.find(std::string(name)); fixed != plan.partly_sent.end())
+        if (const std::string digest = variable_digest(context, *now);
+            digest != fixed->second && digest.starts_with(fixed->second.substr(0, fixed->second.find(' '))))
+          diags.emit(info.range, diag::VariableChanged, name)
+              .help(
+                  "only some of its recipients would get the new value; apply with the value of the plan, or run "
+                  "`pravoc plan` again with the new one");
       continue;
     }
     auto planned = std::find_if(plan.variables.begin(), plan.variables.end(),

@@ -31,10 +31,13 @@ class PlanBuilder {
   void add_generated(GeneratedConfig config) { plan_.generated.push_back(std::move(config)); }
 
   void set_secret_flow(std::shared_ptr<SecretFlow> flow) { plan_.secret_flow = std::move(flow); }
-  void set_declared_flow(std::shared_ptr<SecretFlow> flow) { plan_.declared_flow = std::move(flow); }
 
   // --- what the apply may rely on
   void add_expansion(const std::string& address, PlannedExpansion keys) { plan_.expansions[address] = std::move(keys); }
+  void add_server_arguments(std::map<std::string, std::string> more) { plan_.server_arguments.merge(more); }
+  void add_partly_sent(const std::string& variable, std::string digest) {
+    plan_.partly_sent[variable] = std::move(digest);
+  }
   void add_same_endpoint(const std::string& provider) { plan_.same_endpoints.push_back(provider); }
   void add_module_output(const std::string& module, std::string_view name) {
     plan_.module_outputs[module].emplace(name);

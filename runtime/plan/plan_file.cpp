@@ -221,6 +221,9 @@ void stream_records(const Plan& plan, StateSchemas& schemas, std::string_view en
     record.texts("ephemeral_given", plan.ephemeral_given);
     record.texts("hidden_outputs", plan.hidden_outputs);
     record.texts("same_endpoints", plan.same_endpoints);
+    record.text_map("server_variables", plan.server_variables);
+    record.text_map("server_arguments", plan.server_arguments);
+    record.text_map("partly_sent", plan.partly_sent);
     record.texts("ephemeral_null", plan.ephemeral_null);
     record.texts("settled", std::vector<std::string>(plan.settled.begin(), plan.settled.end()));
     record.text_map("unfinished", plan.unfinished);
@@ -243,6 +246,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, std::string_view en
     Record record(out, "variable");
     record.text("name", variable.name);
     record.value("value", variable.value);
+    record.count("source", static_cast<uint64_t>(variable.source));
     if (!variable.shown.equals_raw(variable.value)) record.value("shown", variable.shown);
   }
   for (const auto& [address, expansion] : plan.expansions) {

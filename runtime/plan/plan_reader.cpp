@@ -89,6 +89,10 @@ class PlanParser {
 
   TargetAddress read_target() { return known(TargetAddress::parse(read_text(reader_), plan_.addresses()), "target"); }
 
+  void read_texts(std::map<std::string, std::string>& out) {
+    read_members(reader_, [&](std::string_view key) { out[std::string(key)] = read_text(reader_); });
+  }
+
   void read_relevant(std::vector<RelevantAttribute>& relevant) {
     read_elements(reader_, [&] {
       const std::string text = read_text(reader_);  // ATTRIBUTE RESOURCE; no attribute stands for all
@@ -147,9 +151,14 @@ class PlanParser {
         read_elements(reader_, [&] { plan_.hidden_outputs.push_back(read_text(reader_)); });
       } else if (key == "same_endpoints") {
         read_elements(reader_, [&] { plan_.same_endpoints.push_back(read_text(reader_)); });
+      } else if (key == "server_variables") {
+        read_texts(plan_.server_variables);
+      } else if (key == "server_arguments") {
+        read_texts(plan_.server_arguments);
+      } else if (key == "partly_sent") {
+        read_texts(plan_.partly_sent);
       } else if (key == "unfinished") {
-        read_members(reader_,
-                     [&](std::string_view entry) { plan_.unfinished[std::string(entry)] = read_text(reader_); });
+        read_texts(plan_.unfinished);
       } else if (key == "settled") {
         read_elements(reader_, [&] { plan_.settled.insert(read_text(reader_)); });
       } else if (key == "reading") {
@@ -260,6 +269,8 @@ class PlanParser {
         variable.name = read_text(reader_);
       } else if (key == "value") {
         variable.value = read_value(reader_, shapes_);
+      } else if (key == "source") {
+        variable.source = static_cast<PlanVariable::Source>(read_count(reader_));
       } else if (key == "shown") {
         variable.shown = read_value(reader_, shapes_);
         shown = true;

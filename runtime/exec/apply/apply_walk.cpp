@@ -11,6 +11,7 @@
 #include "ir/program/language_traits.h"
 #include "runtime/exec/apply/name_handovers.h"
 #include "runtime/exec/core/intents.h"
+#include "runtime/exec/providers/server_variables.h"
 #include "runtime/plan/object_parts.h"
 
 namespace pravo::runtime {
@@ -46,7 +47,9 @@ ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, D
       state_(result.state, writer, diags) {
   // A secret that the apply replaces may still be valid, and commands may come upon it.
   for (const InstanceChange& change : plan.changes) reporter_.secrets().add(change.before);
-  for (const std::string& text : plan.review.unmarked_secrets) reporter_.add_unmarked(Value::string(text));
+  if (context.shows_sensitive) return;
+  for (const std::string& text : plan.review.unmarked_secrets)
+    reporter_.add_unmarked(Value::string(text).with_marks(MarkSet::Sensitive));
 }
 
 void ApplyWalk::apply() {
@@ -237,6 +240,16 @@ void ApplyWalk::conclude_change(Planned& planned, bool good) {
     if (!good) completion_.fail(reference);
     if (--open_changes_[reference] == 0) completion_.detach(reference);
   }
+}
+
+bool ApplyWalk::configuring(ConfigIndex config, const EvaluatedProvider& evaluated) {
+  for (const auto& [name, server] : server_arguments(configs_[config].name, evaluated.value)) {
+    const auto planned = plan_.server_arguments.find(name);
+    if (planned == plan_.server_arguments.end() || planned->second == server) continue;
+    diags_.emit(evaluated.place, diag::PlanOfOtherServer, name);
+    return false;
+  }
+  return requires_known(config, evaluated);
 }
 
 bool ApplyWalk::follows_change(TaskId task) {

@@ -59,9 +59,7 @@ class ApplyWalk : public Walk {
   const Value* promised_output(const ModuleInstance& module, InstId output) const override;
   void give_up(TaskId task) override;
   bool follows_change(TaskId task) override;
-  bool configuring(ConfigIndex config, const EvaluatedProvider& evaluated) override {
-    return requires_known(config, evaluated);
-  }
+  bool configuring(ConfigIndex config, const EvaluatedProvider& evaluated) override;
   void settled() override;
   void begin() override;
 
@@ -105,7 +103,7 @@ class ApplyWalk : public Walk {
   const Plan& plan_;
   ApplyResult& result_;
   StateRecorder state_;
-  Provisioners provisioners_{{context_, plan_.review, diags_, *this, host_, scheduler_, reporter_, withheld_, state_}};
+  Provisioners provisioners_{{context_, plan_, diags_, *this, host_, scheduler_, reporter_, withheld_, state_}};
   preflight::ApplyPhase preflight_{
       {context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_, reporter_}};
   DeclaredObjects declared_{plan_, context_, providers_.registry()};

@@ -15,10 +15,12 @@
 #include "runtime/exec/plan/read_planner.h"
 #include "runtime/exec/plan/resource_planner.h"
 #include "runtime/exec/plan/secrets/secret_trace.h"
+#include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/exec/plan/secrets/trace_needs.h"
 #include "runtime/exec/plan/stale/stale_write_only.h"
 #include "runtime/exec/plan/target_checks.h"
 #include "runtime/exec/providers/destroy_providers.h"
+#include "runtime/exec/providers/server_variables.h"
 
 namespace pravo::runtime {
 
@@ -37,9 +39,7 @@ class PlanWalk : public Walk {
     if (!metas_.valid()) return true;
     if (PathChanges* paths = moves_.paths()) paths->settle_paths(moves_.record());
     std::visit([this](const auto& kind) { plan(kind); }, options_.kind);
-    if ((options_.traces_secrets || (options_.records_secrets && has_secret_source(parts_))) && !is_void_)
-      builder_.set_secret_flow(trace_secrets(parts_, /*with_guesses=*/true));
-    if (!is_void_ && may_lose_marks(parts_)) builder_.set_declared_flow(trace_secrets(parts_, /*with_guesses=*/false));
+    trace();
     return !is_interrupted();
   }
   FoundObstacles take_obstacles() { return std::move(found_obstacles_); }
@@ -62,6 +62,7 @@ class PlanWalk : public Walk {
   void plan_declared();
   void plan_orphans();
   void finish();
+  void trace();
   bool is_interrupted() const { return is_void_ || context_.stopping(); }
   bool goes_on() const { return !diags_.has_errors() && !is_interrupted(); }
 
@@ -119,6 +120,7 @@ class PlanWalk : public Walk {
 
   std::vector<ConfigIndex> recorded_providers_;  // held until the orphans are known, so that none starts twice
   FoundObstacles found_obstacles_;
+  std::map<std::string, bool> sets_server_;
   bool is_void_ = false;  // as IncrementalRound::again
 };
 
@@ -234,20 +236,29 @@ void PlanWalk::finish() {
 
   Plan& plan = builder_.finish();
   plan.preflight = std::move(preflight);
+  std::erase_if(plan.server_variables, [&](const auto& entry) { return sets_server_[entry.first]; });
   if (Adoptions* adoptions = source_.adoptions()) adoptions->finish(plan);
   if (!is_interrupted()) explain_changes(parts_, plan);
+  if (goes_on() && resources_.sends_write_only()) trace_ephemeral_inputs(parts_, plan);
   if (goes_on()) report_stale_write_only(parts_, resources_.write_only_facts());
   if (resources_.sends_write_only()) plan.review.input_files = digests_.input_files();
   if (!is_interrupted() && !parts_.is_destroy()) found_obstacles_ = obstacles_.finish();
   if (!is_interrupted()) list_deferred_destroys(parts_, coverage_, destroys_, plan.deferrals);
   moves_.note_deferred(plan.deferrals);
+  // A destroy is about to forget what its data sources have read.
+  if (parts_.is_destroy()) trace();
   updates_.finish();
   if (PathChanges* paths = moves_.paths()) paths->finish(diags_);
   if (Incremental* incremental = source_.incremental(); incremental != nullptr && !is_interrupted())
     incremental->finish(plan);
   plan.checks = conditions_.take_results();
   if (host_.has_reads()) plan.files = host_.read_by(calls_behind_changes(plan, modules_, graph_, parts_.registry));
+  if (options_.traces_secrets) plan.all_files = host_.all_reads();
   if (goes_on()) coverage_.verify(updates_.object_count());
+}
+
+void PlanWalk::trace() {
+  if (!is_void_ && !plan_.secret_flow && needs_trace(parts_)) builder_.set_secret_flow(trace_secrets(parts_));
 }
 
 // --- Walk
@@ -276,6 +287,8 @@ bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated
       on_demand_ ? missed_object_ : imported != kNoNode && config_of(imported) == configs_.block_of(index);
   if (has_inputs && is_final && !requires_known(index, evaluated)) return false;
   preflight_.provider_configured(config.name, evaluated.value);
+  note_server_arguments(config.address, evaluated.value, sets_server_);
+  if (!has_inputs) builder_.add_server_arguments(server_arguments(config.name, evaluated.value));
   if (const auto server =
           options_.upstream == nullptr && options_.listing == nullptr ? std::nullopt : hash_of_server(evaluated.value))
     builder_.set_server(config.recorded + config.key.to_string(), *server);

@@ -109,6 +109,25 @@ class Preview(RunnableUnits):
         self.pair('{ port = "visible" }')
         self.assertNotIn(SECRET, self.views()[0])
 
+    def test_a_deep_merge_hides_only_the_secret(self):
+        self.pair("{ login = upper(dependency.network.outputs.password) }")
+        self.write("live/root.hcl", self.read("live/root.hcl") + 'inputs = { a = { level = "verbose" } }\n')
+        self.edit("live/app/terragrunt.hcl", '"root.hcl")', '"root.hcl")\nmerge_strategy = "deep"')
+        self.assertNotRegex(self.says("plan -markdown ./...", "verbose"), f"(?i){SECRET}")
+
+    def test_a_saved_plan_does_not_apply_a_mock(self):
+        def run_all(command, **options):
+            return self.says(f"run --all --non-interactive --tf-path {PRAVOC} --out-dir {self.home}/plans -- {command}",
+                             program=peers.program("terragrunt"), **options)
+
+        self.pair("dependency.network.outputs.id")
+        run_all("plan")
+        self.assertIn("[variable-changed]", run_all("apply", code=1))
+        self.assertFalse((self.path / "state/app.tfstate").exists())
+        run_all("plan")
+        run_all("apply")
+        self.assertNotIn("mocked", self.read("state/app.tfstate"))
+
     def test_a_copy_in_a_generated_file_or_an_option_stays_hidden(self):
         password = "dependency.network.outputs.password"
         extra = block('extra_arguments "a"', 'commands = ["plan"]', 'arguments = ["-var=a=x-${%s}"]' % password)

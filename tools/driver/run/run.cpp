@@ -201,11 +201,13 @@ bool Run::report() {
       diags.emit({}, diag::InternalError, fmt::format("the marks of {} were not predicted", name));
   const bool is_good = !diags.has_errors();
   has_failed_ |= !is_good;
-  // An apply plans each change again, so providers repeat their warnings.
+  // An apply plans each change and opens each ephemeral resource again, which repeats these.
   Diagnostics fresh;
   for (const Diagnostic& d : diags.all())
-    if (d.kind != diag::ProviderWarning.kind ||
-        provider_warnings_.emplace(d.range.begin, d.address, d.message + "\n" + d.help).second)
+    if (d.kind == diag::LoginStaysValid.kind
+            ? !std::exchange(has_told_of_logins_, true)
+            : d.kind != diag::ProviderWarning.kind ||
+                  provider_warnings_.emplace(d.range.begin, d.address, d.message + "\n" + d.help).second)
       fresh.add(d);
   diags = Diagnostics();
   if (compilation_->is_specification()) use_specification_help(fresh);
@@ -266,6 +268,7 @@ bool Run::compile() {
   });
   drop_missing_configuration(c.diags);
   if (c.is_terraform() && c.configuration->readable()) tofu_.check_configuration(c);
+  if (for_saved_plan && c.is_terraform() && !c.diags.has_errors()) refuse_changed_unit_inputs(purpose_.saved->plan, c);
   if (c.diags.has_errors() || !c.program) return false;
   policies_.load(settings_.policies, c);
   if (settings_.preflight != PreflightMode::Off && !purpose_.tolerates_invalid_rules)
@@ -283,7 +286,7 @@ bool Run::compile() {
   std::optional<Encryption> encryption = load_encryption(c, c.diags);
   if (!encryption) return false;
   encryption_ = std::move(*encryption);
-  if (encryption_.is_unused) c.diags.emit({}, diag::NotEncrypted, "state");
+  if (encryption_.is_unused) c.diags.emit({}, diag::NotEncrypted);
   c.configuration->release_declarations();
   return true;
 }
@@ -323,10 +326,15 @@ bool Run::open_state() {
   context.deployment = settings_.deployment;
   context.log = log_.get();
   context.likely_secrets = [this] { return likely_secrets(*compilation_); };
-  context.find_secret_sources = [this] {
-    return std::make_shared<const passes::SecretSources>(
-        find_secret_sources(*compilation_, host_.environment.resolve("."), provider_schemas_.get()));
+  context.secret_sources = [this]() -> const passes::SecretSources& {
+    if (!secret_sources_)
+      secret_sources_ = std::make_shared<const passes::SecretSources>(
+          find_secret_sources(*compilation_, host_.environment.resolve("."), provider_schemas_.get()));
+    return *secret_sources_;
   };
+  context.shows_sensitive = settings_.shows_sensitive;
+  context.other_secrets = encryption_.secrets;
+  context.write_only_key = [this] { return write_only_key_.get(encryption_.state.get()); };
   host_.signals.connect(context);
   if (purpose_.shows_progress) context.observer = &host_.listener;
   context.compiler = &templates_;
@@ -424,8 +432,6 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   options.dropped_tag = tags_.dropped;
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
-  if ((options.traces_secrets || options.records_secrets) && !context_->secret_sources)
-    context_->secret_sources = context_->find_secret_sources();
   runtime::PlanResult result = make_plan(options, std::move(prior));
   if (result.plan) {
     if (compilation_->is_specification())
@@ -436,7 +442,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     result.plan->review.root = name_of_root(host_.environment);
     if (place_ && settings_.state_path.empty()) judge_shared_state(*place_, workspace_, *result.plan, diags);
     add_redactions(*result.plan, options, *providers_);
-    runtime::hide_unmarked_secrets(*result.plan, diags);
+    hide_secrets_of(*result.plan);
     result.plan->backend_digest = backend_digest();
     result.plan->local_state = local_state_of(place_, workspace_);
     result.plan->backend_is_complete = place_ && place_->is_complete;
@@ -455,6 +461,16 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     result.plan->errored = true;
   }
   return result;
+}
+
+void Run::hide_secrets_of(const runtime::Plan& plan) {
+  if (!settings_.shows_sensitive) runtime::hide_unmarked_secrets(plan, diags);
+}
+
+bool Run::satisfies_policies(const runtime::Plan& plan) {
+  if (policies_.accept(plan, host_.environment, *schemas_, diags)) return true;
+  hide_secrets_of(plan);
+  return false;
 }
 
 // Terraform validates all blocks before it plans any.
@@ -480,6 +496,7 @@ std::optional<runtime::State> Run::read_state(std::optional<runtime::Recovery> r
   if (state && !state_->found() && place_ && settings_.state_path.empty() &&
       !accepts_missing_state(*compilation_, *place_, workspace_, diags))
     return std::nullopt;
+  if (state) write_only_key_.take_stored(state->applies.write_only_key);
   if (state && runtime::has_store_attributes(*state)) state_has_stores_ = true;
   if (state && compilation_->traits().takes_tags && !check_tags(*state)) return std::nullopt;
   return state;
@@ -545,7 +562,7 @@ bool Run::accept_saved_plan(const SavedPlan& saved) {
   preflight_.mode = settings_.preflight.value_or(plan.preflight.mode);
   if (preflight_.mode != PreflightMode::Off)
     add_rules_for_state(*compilation_, settings_.directory, plan.prior, preflight_);
-  runtime::report_diverging_secrets(plan, *context_->order, *providers_, diags);
+  runtime::warn_of_diverging_secrets(plan, *context_->order, *providers_, diags);
   // The warnings come before the changes that they are about.
   return runtime::check_accounts(*context_, *providers_, plan, diags) && report();
 }
@@ -568,6 +585,7 @@ runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
   context_->tags = records_tags ? tags_.given : tags_.stored;
   context_->tags_are_new = context_->tags != tags_.stored;
   context_->applies = records_for(plan);
+  context_->applies.write_only_key = write_only_key_.to_store(encryption_.state.get(), plan);
   const std::unique_ptr<runtime::StateWriter> writer =
       runtime::make_state_writer(*state_, *schemas_, context_->environment, plan.settled);
   // A saved plan has no `max_age`, so expiry is left to the next plan.
@@ -575,7 +593,7 @@ runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
       open_no_op_cache(context_->environment, plan.prior, std::chrono::milliseconds::max(), /*create=*/false);
   if (cache) report_cache_error(host_, cache->suspend());
   runtime::ApplyResult result = runtime::apply_plan(*context_, *providers_, plan, *writer, diags);
-  runtime::hide_unmarked_secrets(plan, diags);
+  hide_secrets_of(plan);
   if (cache && result.ok && !is_recovered_) {
     runtime::invalidate_after_apply(*cache, plan, result.state);
     report_cache_error(host_, cache->save(result.state.serial));

@@ -23,6 +23,7 @@
 #include "tools/driver/state/encryption.h"
 #include "tools/driver/state/recorded_tags.h"
 #include "tools/driver/state/state_place.h"
+#include "tools/driver/state/write_only_key.h"
 
 namespace pravo::driver {
 
@@ -36,6 +37,7 @@ struct RunSettings : StateOptions {
   std::optional<bool> widens_reads;  // `-parallelism=auto`, or a number; without either, `pravoc.hcl` decides
   bool eager_ephemeral = false;
   bool lazy_ephemeral = false;
+  bool shows_sensitive = false;
   DeprecationScope deprecations = DeprecationScope::All;
   // These take precedence over `pravoc.hcl`, and over the mode of a saved plan. With Off its errors are ignored.
   std::optional<PreflightMode> preflight;
@@ -80,9 +82,7 @@ class Run {
   std::optional<runtime::State> read_state(std::optional<runtime::Recovery> recovery = std::nullopt);
   runtime::PlanResult plan(runtime::PlanOptions options, runtime::State prior);
   // Whether every policy accepts a plan. One that is refused must not be applied.
-  bool satisfies_policies(const runtime::Plan& plan) {
-    return policies_.accept(plan, host_.environment, *schemas_, diags);
-  }
+  bool satisfies_policies(const runtime::Plan& plan);
   // Sends the progress of later operations there.
   void observe(runtime::Observer& observer) { context_->observer = &observer; }
   runtime::ApplyResult apply(const runtime::Plan& plan);
@@ -102,6 +102,7 @@ class Run {
   // Whether the last read has warned of other tags than those of the last apply.
   bool has_other_tags() const { return !tags_.changed.empty(); }
   std::vector<std::string> policy_names() const { return policies_.names(); }
+  const std::set<std::string>& policy_digests() const { return policies_.digests(); }
   // Nothing if the host supplies the backend.
   const std::optional<StatePlace>& place() const { return place_; }
   const RunHost& host() const { return host_; }
@@ -110,9 +111,7 @@ class Run {
   provider::Registry& providers() { return *providers_; }
   // Null: saved plans are not encrypted.
   const runtime::Cipher* plan_cipher() const { return encryption_.plan.get(); }
-  bool enforces_plan_encryption() const { return encryption_.enforces_plan; }
-  // Whether a saved plan would hold an encrypted state in plain text.
-  bool plan_exposes_state() const { return encryption_.state && !encryption_.plan; }
+  const Encryption& encryption() const { return encryption_; }
   const AddressSyntax& addresses() const { return *context_->program.addresses; }
   const runtime::RunContext& context() const { return *context_; }
   // For DeploymentRecord::key.
@@ -134,6 +133,7 @@ class Run {
   bool lock();
   void keep_errors(const Diagnostics& reported);
   void record_local_backend();
+  void hide_secrets_of(const runtime::Plan& plan);
   bool complete_policy(runtime::PlanOptions& options);
   // Checks that the plan fits this configuration, state and policies, and takes its variables.
   bool accept_saved_plan(const SavedPlan& saved);
@@ -177,11 +177,14 @@ class Run {
   runtime::Recovery recovery_ = runtime::Recovery::None;  // of the last read_state()
   bool is_recovered_ = false;                             // the state was read with the journal of a killed apply
   std::optional<Predictions> predictions_;
+  std::shared_ptr<const passes::SecretSources> secret_sources_;
+  WriteOnlyKey write_only_key_;
   std::optional<runtime::RunContext> context_;
   std::optional<runtime::RegistrySchemas> schemas_;
   std::optional<runtime::StateManager> state_;
   std::vector<runtime::ImportCandidate> unconfirmed_;
   std::set<std::tuple<uint32_t, std::string, std::string>> provider_warnings_;  // offset, address and text
+  bool has_told_of_logins_ = false;
   bool has_failed_ = false;
   bool is_closed_ = false;
 };

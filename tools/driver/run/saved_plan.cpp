@@ -4,8 +4,11 @@
 #include <filesystem>
 #include <set>
 
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/runtime.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/support/file_io.h"
+#include "tools/driver/repository/terragrunt_parent.h"
 #include "tools/driver/state/encryption.h"
 #include "tools/driver/state/state_place.h"
 
@@ -74,6 +77,27 @@ std::string option_not_planned(const PlanRequest& options, const std::vector<std
     if (!address || plan.mode != runtime::PlanMode::Normal || keeps_object(plan, *address)) return "-replace=" + text;
   }
   return {};
+}
+
+void refuse_changed_unit_inputs(const runtime::Plan& plan, Compilation& compilation) {
+  using Source = runtime::PlanVariable::Source;
+  Diagnostics out;
+  for (const runtime::PlanVariable& planned : plan.variables) {
+    const auto now = compilation.inputs.find(compilation.names.intern(planned.name));
+    const bool differs = now == compilation.inputs.end()
+                             ? planned.source == Source::Implicit
+                             : !now->second.value.without_deep_marks().equals_raw(planned.value.without_deep_marks());
+    // An option of the plan has overridden the input.
+    if (differs && planned.source != Source::Option)
+      out.emit({}, diag::VariableChanged, planned.name)
+          .help(
+              "the plan may have got a mock or an earlier output of a dependency, so plan this unit again; declare "
+              "the variable `ephemeral` if it differs in each run");
+  }
+  if (out.empty() || !repository::is_started_by_terragrunt()) return;
+  for (const Diagnostic& d : compilation.diags.all())
+    if (d.kind != diag::VariableIgnored.kind) out.add(d);
+  compilation.diags = std::move(out);
 }
 
 // A state's envelope has its lineage, and that of a plan has none.

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/driver/compile/compile.h"
 #include "tools/driver/run/plan_request.h"
 #include "tools/driver/run/run_host.h"
 
@@ -25,6 +26,9 @@ std::optional<SavedPlan> read_saved_plan(const std::string& file, const std::vec
 // honour, and is empty if there is none.
 std::string option_not_planned(const PlanRequest& options, const std::vector<std::string>& tags,
                                const runtime::Plan& plan);
+
+// Under Terragrunt, the inputs of a plan may have been the mocks of a dependency that has since been applied.
+void refuse_changed_unit_inputs(const runtime::Plan& plan, Compilation& compilation);
 
 // Removes the file if it is a plan, plain or encrypted.
 void discard_earlier_plan(const std::string& path, const std::string& state_path);
