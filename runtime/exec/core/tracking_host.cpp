@@ -69,6 +69,7 @@ Result<Value> TrackingHost::call(CallSite site, SourceRange range, FunctionId fu
     }
     Recorded& recorded = recorded_[{file.kind, file.path, file.pattern}];
     file.sensitive = recorded.file.sensitive || any(marks & MarkSet::Sensitive);
+    file.is_template = is_template;
     if (recorded.sites.empty()) warn_of_surprising_file(*this, file, range, diags_);
     recorded.file = std::move(file);
     recorded.sites.insert(site);
@@ -80,6 +81,12 @@ std::vector<PlannedFile> TrackingHost::read_by(const std::set<CallSite>& sites) 
   std::vector<PlannedFile> out;
   for (const auto& [key, recorded] : recorded_)
     if (overlap(recorded.sites, sites)) out.push_back(recorded.file);
+  return out;
+}
+
+std::vector<PlannedFile> TrackingHost::all_reads() const {
+  std::vector<PlannedFile> out;
+  for (const auto& [key, recorded] : recorded_) out.emplace_back(recorded.file).sites = recorded.sites;
   return out;
 }
 

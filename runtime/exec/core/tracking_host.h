@@ -27,6 +27,7 @@ class TrackingHost : public WorldHost {
   // Whether the plan has read anything; and after a plan, what these calls have read.
   bool has_reads() const { return !recorded_.empty(); }
   std::vector<PlannedFile> read_by(const std::set<CallSite>& sites) const;
+  std::vector<PlannedFile> all_reads() const;
 
   // Before an apply: these calls must find these files. Reports those that have changed already, and returns false.
   bool expect(const std::vector<PlannedFile>& files, std::set<CallSite> sites);

@@ -3,32 +3,17 @@
 #include <algorithm>
 #include <utility>
 
-#include <llvm/ADT/StringRef.h>
-
 #include "ir/base/encoding.h"
-#include "ir/base/trim.h"
 #include "ir/value/convert.h"
 #include "runtime/encryption/aes_gcm.h"
 #include "runtime/exec/core/tracking_host.h"
 #include "runtime/plan/value_text.h"
 #include "runtime/support/digest.h"
-#include "runtime/support/visible.h"
-#include "tools/driver/approval/checksums.h"
 #include "tools/driver/approval/value_outline.h"
 
 namespace pravo::driver {
 
 namespace {
-
-runtime::TextSet scalar_texts_of(const Value& value) {
-  runtime::TextSet out;
-  value.walk([&](std::span<const PathStep>, const Value& part) {
-    if (part.is_scalar())
-      out.insert(part.kind() == ValueKind::Bool ? fmt::to_string(part.as_bool()) : runtime::scalar_text(part));
-    return true;
-  });
-  return out;
-}
 
 std::string full_name(const InstanceAddress& address, std::string_view part) {
   return fmt::format("{}.{}", address.to_string(), part);
@@ -40,21 +25,6 @@ bool is_issued_anew(const Value& result) {
     return (name.view() == "lease_id" || name.view().starts_with("expir")) &&
            !runtime::scalar_text(member_of(result, name.view())).empty();
   });
-}
-
-// Such an attribute tells of the read, and not of the secret.
-bool describes_request(llvm::StringRef attribute) {
-  return attribute == "id" || attribute.contains("lease") || attribute.contains("time") ||
-         attribute.contains("request");
-}
-
-std::string text_of_review(const Review& review) {
-  std::string out;
-  for (const ReviewChange& change : review.changes) {
-    out += change.address + '\n';
-    for (const ReviewLine& line : change.diff) out += line.text + '\n';
-  }
-  return out;
 }
 
 // An object in `approved` has only some of the members.
@@ -71,9 +41,7 @@ Value with_approved_parts(const Value& present, const Value& approved) {
   return joined.ok() ? *joined : present;
 }
 
-std::string sealing_key(const std::string& salt, const std::string& state_key) {
-  return runtime::sha256("reads " + salt + state_key);
-}
+std::string sealing_key(const ChecksumKey& key) { return runtime::sha256("reads " + key.text()); }
 
 std::string seal_replayed(const ReplayedReads& replayed, const std::string& key) {
   std::vector<std::pair<Str, Value>> members;
@@ -90,11 +58,11 @@ std::string subject_of(const DataRead& read, std::string_view part) {
 }
 
 // An approved version must not stand beside a later secret.
-void add_replays_beside_secret(const DataRead& read, const Value& present, const runtime::TextSet& secrets,
+void add_replays_beside_secret(const DataRead& read, const Value& present, const Disclosure& disclosure,
                                ChangedReads& out) {
   std::vector<std::pair<Str, Value>> used;
   for (const auto& [part, value] : read.unseen)
-    if (has_secret_part(value, secrets)) used.emplace_back(Str(part), value);
+    if (disclosure.has_secret(value)) used.emplace_back(Str(part), value);
   if (used.empty()) return;
   const Value used_secrets = Value::object(std::move(used));
   const auto replayed = parts_of_result(read.result);
@@ -104,118 +72,95 @@ void add_replays_beside_secret(const DataRead& read, const Value& present, const
       out[full_name(read.address, part)] = {subject_of(read, part), value, used_secrets};
 }
 
-}  // namespace
-
-std::string key_of_state(const runtime::State& state) {
-  // The lineage alone would not do, since change sets of version 1 have it.
-  std::string text;
-  for (const runtime::StateResource* resource : state.address_order())
-    for (const runtime::StateInstance& instance : resource->instances) {
-      if (!instance.current) continue;
-      text += instance.current->attributes_json;
-      if (instance.current->value) runtime::append_value(text, *instance.current->value);
-    }
-  return text.empty() || state.lineage.empty() ? "" : runtime::sha256_hex(state.lineage + text);
+std::string label_of(const std::string& path, const FileRead& file) {
+  return file.has_secret_path ? "a file with a sensitive path" : path;
 }
 
-ReadApproval::ReadApproval(Run& run, const runtime::Plan& plan,
-                           const std::vector<const runtime::InstanceChange*>& earlier, std::string salt,
-                           std::string state_key)
-    : reads_(data_reads_of(run, plan)),
-      files_(file_reads_of(run, plan)),
-      secrets_(secrets_of_plan(run, plan)),
-      salt_(std::move(salt)),
-      state_key_(std::move(state_key)) {
-  for (const runtime::InstanceChange* change : earlier) {
-    const runtime::TextSet kept = scalar_texts_of(change->after);
-    for (const std::string& text : scalar_texts_of(change->before))
-      if (!kept.contains(text)) outdated_.insert(text);
-  }
-}
-
-// A lookup may put a host into a URL. A part that is not replayed is compared, so a coincidence changes nothing unseen.
-bool ReadApproval::is_outdated(const std::string& text) const {
-  constexpr size_t kShortestPart = 6;
-  return std::ranges::any_of(outdated_, [&](const std::string& old) {
-    return old.size() < kShortestPart ? text == old : text.find(old) != std::string::npos;
-  });
-}
-
-Value ReadApproval::replayable_parts(const Value& value, const std::string& review) const {
+// `outdated` is what the earlier roots take from their objects, such as the id of one that is replaced. Null if no part
+// can be replayed.
+Value replayable_parts(const Value& value, bool is_sealed, const Disclosure& disclosure,
+                       const runtime::TextSet& outdated) {
   if (any(value.marks())) return {};
-  const bool is_sealed = !state_key_.empty();
   const runtime::TextSet texts = scalar_texts_of(value);
+  // A lookup may put a host into a URL. A part that is not replayed is compared, so a coincidence changes nothing
+  // unseen.
   const auto may_be_stored = [&](const std::string& text) {
+    constexpr size_t kShortestPart = 6;
     if (text.empty()) return is_sealed;
-    return !is_outdated(text) && (is_sealed || review.find(trim(text)) != std::string::npos);
+    return std::ranges::none_of(outdated, [&](const std::string& old) {
+      return old.size() < kShortestPart ? text == old : text.find(old) != std::string::npos;
+    });
   };
-  if ((is_sealed || (!value.is_keyed() && !texts.empty())) && !has_secret_part(value, secrets_) &&
+  if ((is_sealed ? !disclosure.has_secret(value) : !value.is_keyed() && !texts.empty() && disclosure.shows(value)) &&
       std::ranges::all_of(texts, may_be_stored))
     return value;
   std::vector<std::pair<Str, Value>> members;
   for (size_t i = 0; value.is_keyed() && i < value.length(); ++i)
-    if (Value part = replayable_parts(value.element(i), review);
-        !part.is_null() && !secrets_.contains(value.key(i).view()))
+    if (Value part = replayable_parts(value.element(i), is_sealed, disclosure, outdated);
+        !part.is_null() && !disclosure.has_secret(Value::string(value.key(i))))
       members.emplace_back(value.key(i), std::move(part));
   return members.empty() ? Value() : Value::object(std::move(members));
 }
 
-void ReadApproval::add_checksums(const DataRead& read, ApprovedReads& out, std::set<std::string>& unfixed) const {
-  const std::string salt = salt_ + state_key_;
-  bool has_unfixed_secret = false;
-  for (const auto& [part, value] : read.unseen) {
+// False if a part gets none.
+bool add_checksums(const DataRead& read, const ChecksumKey& key, const Disclosure& disclosure, ApprovedReads& out) {
+  const auto add = [&](const std::string& name, const Value& value) {
+    std::string fixed = disclosure.fix(name, value, key);
+    if (fixed.empty()) return false;
+    out.checksums[key.checksum(full_name(read.address, name))] = std::move(fixed);
+    return true;
+  };
+  bool is_fixed = true;
+  for (const auto& [part, value] : read.unseen)
     // Each member of a map too, since a token among them would hide a change of the others.
-    for (const auto& [name, one] : parts_of_result(Value::object({{Str(part), value}})))
-      if (state_key_.empty() && has_secret_part(one, secrets_))
-        has_unfixed_secret = true;
-      else
-        out.parts[runtime::sha256_hex(salt + full_name(read.address, name))] =
-            input_checksum(one.without_deep_marks(), salt);
-  }
-  if (!has_unfixed_secret) return;
-  unfixed.insert(runtime::visible_line(read.address.resource.static_text()));
-  for (size_t i = 0; read.is_replayable && i < read.result.length(); ++i)
-    if (const std::string_view name = read.result.key(i).view();
-        !describes_request(name) && !read.arguments.contains(std::string(name)) &&
-        !has_secret_part(member_of(read.result, name), secrets_))
-      out.signs[runtime::sha256_hex(salt + full_name(read.address, name))] =
-          input_checksum(read.result.element(i), salt);
+    for (const auto& [name, one] : parts_of_result(Value::object({{Str(part), value}}))) is_fixed &= add(name, one);
+  // The version of a secret may tell instead.
+  for (const char* name : {"version", "version_id"})
+    if (!is_fixed && !read.arguments.contains(name) && !member_of(read.result, name).is_null())
+      add(name, member_of(read.result, name));
+  return is_fixed;
 }
 
-ApprovedReads ReadApproval::approve(Review& review) const {
+}  // namespace
+
+ApprovedReads approve_reads(const PlanReads& reads, const EarlierChanges& earlier, const ChecksumKey& key,
+                            const Disclosure& disclosure, std::set<std::string>& unfixed) {
   ApprovedReads out;
-  for (const auto& [name, digest] : files_)
-    out.files[runtime::sha256_hex(salt_ + name)] = input_checksum(Value::string(digest), salt_);
-  const std::string text = text_of_review(review);
-  std::set<std::string> unfixed;
+  const bool has_key = !key.key.empty();
+  for (const auto& [name, file] : reads.files)
+    if (has_key || file.is_code)
+      out.checksums[key.checksum(name)] = key.checksum(file.digest);
+    else if (file.is_unseen)
+      unfixed.insert(label_of(name, file));
+  for (const auto& [name, text] : reads.servers)
+    if (std::string fixed = disclosure.fix("server", Value::string(text), key); !fixed.empty())
+      out.checksums[key.checksum(name)] = std::move(fixed);
+  runtime::TextSet outdated;
+  for (const runtime::InstanceChange* change : earlier)
+    std::ranges::set_difference(scalar_texts_of(change->before), scalar_texts_of(change->after),
+                                std::inserter(outdated, outdated.end()));
   ReplayedReads replayed;
-  for (const DataRead& read : reads_) {
-    if (is_issued_anew(read.result) && !read.unseen.empty()) {
-      unfixed.insert(runtime::visible_line(read.address.resource.static_text()));
-      continue;
-    }
-    add_checksums(read, out, unfixed);
+  for (const DataRead& read : reads.data) {
+    const bool is_credential = is_issued_anew(read.result) && !read.unseen.empty();
+    if (is_credential || !add_checksums(read, key, disclosure, out))
+      unfixed.insert(read.address.resource.static_text());
     std::vector<std::pair<Str, Value>> used;
     for (const std::string& name : read.used) used.emplace_back(Str(name), member_of(read.result, name));
-    if (!read.is_replayable || used.empty()) continue;
-    if (Value parts = replayable_parts(Value::object(std::move(used)), text); !parts.is_null())
-      replayed[runtime::sha256_hex(salt_ + read.address.to_string())] = std::move(parts);
+    if (is_credential || !read.is_replayable || used.empty()) continue;
+    if (Value parts = replayable_parts(Value::object(std::move(used)), has_key, disclosure, outdated); !parts.is_null())
+      replayed[key.checksum(read.address.to_string())] = std::move(parts);
   }
-  if (state_key_.empty())
+  if (!has_key)
     out.shown = std::move(replayed);
   else if (!replayed.empty())
-    out.sealed = seal_replayed(replayed, sealing_key(salt_, state_key_));
-  for (const std::string& block : unfixed)
-    review.warnings.push_back({"The apply reads this secret again, and may not notice a new value:", block,
-                               "a saved plan of this root alone applies the value that it has read"});
+    out.sealed = seal_replayed(replayed, sealing_key(key));
   return out;
 }
 
-std::optional<ReplayedReads> open_replayed(const ApprovedReads& approved, const std::string& salt,
-                                           const std::string& state_key) {
+std::optional<ReplayedReads> open_replayed(const ApprovedReads& approved, const ChecksumKey& key) {
   if (approved.sealed.empty()) return approved.shown;
   const Result<std::string> text =
-      encryption::aes_gcm_open(sealing_key(salt, state_key), "", decode_base64(approved.sealed).value_or(Str()).view());
+      encryption::aes_gcm_open(sealing_key(key), "", decode_base64(approved.sealed).value_or(Str()).view());
   if (!text.ok()) return std::nullopt;
   JsonReader reader(*text);
   runtime::KnownShapes shapes;
@@ -226,36 +171,35 @@ std::optional<ReplayedReads> open_replayed(const ApprovedReads& approved, const 
   return out;
 }
 
-Value replay_read(const ReplayedReads& replayed, const std::string& salt, const InstanceAddress& address,
+Value replay_read(const ReplayedReads& replayed, const ChecksumKey& key, const InstanceAddress& address,
                   const Value& present) {
-  const auto found = replayed.find(runtime::sha256_hex(salt + address.to_string()));
+  const auto found = replayed.find(key.checksum(address.to_string()));
   return found == replayed.end() ? present : with_approved_parts(present, found->second);
 }
 
 ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
                                 const std::map<std::string, Value>& overruled, const ApprovedReads& approved,
-                                const std::string& salt, const std::string& state_key, bool is_resumed) {
-  const auto differs = [&](const std::map<std::string, std::string>& checksums, const std::string& name,
-                           const Value& value, const std::string& key) {
-    const auto planned = checksums.find(runtime::sha256_hex(salt + key + name));
-    return planned != checksums.end() && planned->second != input_checksum(value, salt + key);
+                                const ChecksumKey& key, bool is_resumed) {
+  const auto differs = [&](const std::string& name, const Value& now) {
+    const auto found = approved.checksums.find(key.checksum(name));
+    return found != approved.checksums.end() && !key.matches(found->second, now);
   };
   ChangedReads out;
-  for (const auto& [name, digest] : file_reads_of(run, plan))
-    if (differs(approved.files, name, Value::string(digest), "") &&
-        (!is_resumed || differs(approved.files, name, Value::string(runtime::kNoFile), "")))
-      out[name] = {name};
-  const runtime::TextSet secrets = secrets_of_plan(run, plan);
-  for (const DataRead& read : data_reads_of(run, plan)) {
+  const PlanReads reads = reads_of(run, plan);
+  for (const auto& [name, file] : reads.files) {
+    const bool may_be_built = (file.is_named && !file.is_code) || !differs(name, Value::string(runtime::kNoFile));
+    if (differs(name, Value::string(file.digest)) && !(is_resumed && may_be_built)) out[name] = {label_of(name, file)};
+  }
+  for (const auto& [name, text] : reads.servers)
+    if (differs(name, Value::string(text))) out[name] = {name};
+  const Disclosure disclosure(plan);
+  for (const DataRead& read : reads.data) {
     if (const auto found = overruled.find(read.address.to_string()); found != overruled.end())
-      add_replays_beside_secret(read, found->second, secrets, out);
+      add_replays_beside_secret(read, found->second, disclosure, out);
     for (const auto& [part, value] : parts_of_result(read.result)) {
       const std::string name = full_name(read.address, part);
       // Only a secret may be new at each read: any other text may hold a release's tag beside a time stamp.
-      if (differs(approved.parts, name, value.without_deep_marks(), state_key))
-        out[name] = {subject_of(read, part), has_secret_part(value, secrets) ? value : Value()};
-      else if (differs(approved.signs, name, value, state_key))
-        out[name] = {subject_of(read, part), value};
+      if (differs(name, value)) out[name] = {subject_of(read, part), disclosure.has_secret(value) ? value : Value()};
     }
   }
   return out;

@@ -6,59 +6,31 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <vector>
 
-#include "runtime/plan/secret_flow.h"
+#include "tools/driver/approval/checksums.h"
 #include "tools/driver/approval/plan_reads.h"
-#include "tools/driver/review/review.h"
 
 namespace pravo::driver {
 
-// By a salted digest of the address of a data source, the parts of its result that take the place of the present ones.
+// By the checksum of the address of a data source, the parts of its result that take the place of the present ones.
 using ReplayedReads = std::map<std::string, Value>;
 
-// Each key is a salted digest of the name of a file, or of a part of a result.
+// Each key is the checksum of the name of a file, or of a part of a result.
 struct ApprovedReads {
   std::string sealed;   // ReplayedReads of all that is no secret, encrypted with the key of the state
   ReplayedReads shown;  // without that key, only what the review shows
-  std::map<std::string, std::string> files;  // checksums
-  std::map<std::string, std::string> parts;  // checksums, with that key, of what no diff shows
-  std::map<std::string, std::string> signs;  // without that key, those of the public attributes beside a secret
+  std::map<std::string, std::string> checksums;  // of files, and Disclosure::fix() of the parts that no diff shows
 };
 
-// Only a reader of the state can compute it. Empty if the state has no object.
-std::string key_of_state(const runtime::State& state);
-
-// Two steps, since the review redacts the plan.
-class ReadApproval {
- public:
-  // Requires a plan whose secrets were traced. `earlier` are the changes of the roots that are applied before this one.
-  ReadApproval(Run& run, const runtime::Plan& plan, const std::vector<const runtime::InstanceChange*>& earlier,
-               std::string salt, std::string state_key);
-
-  // Adds a warning to the review for each secret that it cannot fix.
-  ApprovedReads approve(Review& review) const;
-
- private:
-  void add_checksums(const DataRead& read, ApprovedReads& out, std::set<std::string>& unfixed) const;
-  bool is_outdated(const std::string& text) const;
-  // Null if there is none.
-  Value replayable_parts(const Value& value, const std::string& review) const;
-
-  const std::vector<DataRead> reads_;
-  const std::map<std::string, std::string> files_;
-  const runtime::TextSet secrets_;
-  runtime::TextSet outdated_;  // what the earlier roots take from their objects, such as the id of one that is replaced
-  const std::string salt_;
-  const std::string state_key_;
-};
+// `unfixed` gets the names of the files and data sources that may change unnoticed.
+ApprovedReads approve_reads(const PlanReads& reads, const EarlierChanges& earlier, const ChecksumKey& key,
+                            const Disclosure& disclosure, std::set<std::string>& unfixed);
 
 // Nothing if they were sealed with the key of another state.
-std::optional<ReplayedReads> open_replayed(const ApprovedReads& approved, const std::string& salt,
-                                           const std::string& state_key);
+std::optional<ReplayedReads> open_replayed(const ApprovedReads& approved, const ChecksumKey& key);
 
 // For PlanOptions::replay: the present result with the approved parts in it.
-Value replay_read(const ReplayedReads& replayed, const std::string& salt, const InstanceAddress& address,
+Value replay_read(const ReplayedReads& replayed, const ChecksumKey& key, const InstanceAddress& address,
                   const Value& present);
 
 struct ChangedRead {
@@ -78,6 +50,6 @@ using ChangedReads = std::map<std::string, ChangedRead>;
 // missed.
 ChangedReads find_changed_reads(const Run& run, const runtime::Plan& plan,
                                 const std::map<std::string, Value>& overruled, const ApprovedReads& approved,
-                                const std::string& salt, const std::string& state_key, bool is_resumed);
+                                const ChecksumKey& key, bool is_resumed);
 
 }  // namespace pravo::driver

@@ -1,32 +1,21 @@
 #include "tools/driver/approval/plan_basis.h"
 
+#include <fmt/ranges.h>
+
 #include "ir/diagnostics/repository.h"
-#include "runtime/exec/providers/provider_variables.h"
-#include "runtime/support/digest.h"
+#include "runtime/exec/providers/server_variables.h"
+#include "runtime/plan/equivalence.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/approval/checksums.h"
 
 namespace pravo::driver {
 
 namespace {
-
-// Many other variables that recovery takes for a location, such as the URL of a token, differ between two jobs.
-bool selects_server(std::string_view variable) {
-  return std::ranges::any_of(std::array{"_ADDR", "_NAMESPACE", "_PROJECT", "_REGION", "_SUBSCRIPTION_ID", "HOST"},
-                             [&](const char* end) { return variable.ends_with(end); });
-}
 
 std::map<std::string, Value> given_inputs(const Run& run) {
   std::map<std::string, Value> out;
   for (const runtime::RootVariable& variable : run.context().variables)
     if (!any(variable.value.deep_marks() & MarkSet::Ephemeral))
       out[std::string(run.context().program.text(variable.name))] = variable.value;
-  const Environment& environment = run.context().environment;
-  for (const std::string& provider : runtime::provider_addresses(run.context().program))
-    for (const std::string_view entry : environment.entries())
-      if (const std::string_view name = variable_name(entry);
-          selects_server(name) && runtime::has_provider_prefix(name, provider))
-        out[fmt::format("${}", name)] = Value::string(environment.get(name));
   for (const llvm::StringRef tag : run.tags())
     if (run.compilation().is_specification())
       out["-t " + tag.split('=').first.str()] = Value::string(tag.split('=').second);
@@ -35,22 +24,38 @@ std::map<std::string, Value> given_inputs(const Run& run) {
 
 }  // namespace
 
-PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt) {
-  PlanBasis out{plan.source_digest,
-                run.state_digest(),
-                {runtime::sha256_hex(salt + plan.prior.lineage), plan.prior.serial, run.is_recovered()},
-                {},
-                {},
-                plan.created,
-                plan.review.is_strict};
+PlanBasis basis_of(Run& run, const runtime::Plan& plan, const EarlierChanges& earlier, const ChecksumKey& key,
+                   Review& review) {
+  PlanBasis out;
+  out.sources = plan.source_digest;
+  out.state = run.state_digest();
+  out.serial = plan.prior.serial;
+  out.is_recovered = run.is_recovered();
   for (const auto& [address, release] : plan.providers) out.providers[address] = release.version;
-  const runtime::TextSet secrets = secrets_of_plan(run, plan);
-  for (const auto& [name, value] : given_inputs(run))
-    out.inputs[name] = has_secret_part(value, secrets) ? "" : input_checksum(value, salt);
+  out.policies = run.policy_digests();
+  out.servers = plan.server_variables;
+  out.key_check = key.checksum("");
+  out.timestamp = plan.created;
+  out.is_strict = plan.review.is_strict;
+  const Disclosure disclosure(plan, review);
+  const PlanReads reads = reads_of(run, plan, earlier);
+  std::set<std::string> unfixed;
+  out.reads = approve_reads(reads, earlier, key, disclosure, unfixed);
+  for (const auto& [name, value] : given_inputs(run)) {
+    const bool is_fixed = !(out.inputs[name] = disclosure.fix(name, value, key)).empty();
+    // A variable that reaches only what the review shows is fixed through that.
+    if (!is_fixed && (name.starts_with("-t ") || reads.unseen_variables.contains(name))) unfixed.insert(name);
+  }
+  if (!unfixed.empty())
+    review.warnings.push_back({key.key.empty()
+                                   ? "This root has no state yet, so its apply may not notice another value of:"
+                                   : "The apply reads these credentials again, and uses the new ones:",
+                               runtime::visible_line(fmt::format("{}", fmt::join(unfixed, ", "))),
+                               "a saved plan of this root alone applies the planned values"});
   return out;
 }
 
-bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt) {
+bool check_basis(Run& run, const PlanBasis& basis, const ChecksumKey& key) {
   const auto refuse = [&](const std::string& why) {
     return run.diags.emit({}, diag::ChangeSetOutdated, printable(why));
   };
@@ -59,6 +64,11 @@ bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt) {
   for (const auto& [address, version] : basis.providers)
     if (run.providers().release(address).version != version)
       refuse(fmt::format("it was planned with version {} of `{}`", version, address));
+  if (!std::ranges::includes(run.policy_digests(), basis.policies))
+    refuse("a policy of its plan has changed or is missing").help("restore it, or pass the same `-policy` again");
+  for (const std::string& name : runtime::changed_server_variables(basis.servers, run.context().environment))
+    refuse(fmt::format("`${}` differs, so a provider may reach another server", name))
+        .help("set or unset it as for the plan");
   const auto refuse_input = [&](const std::string& name, std::string_view how) {
     refuse(fmt::format("the input `{}` {}", name, how))
         .help(
@@ -71,7 +81,8 @@ bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt) {
   for (const auto& [name, checksum] : basis.inputs)
     if (!inputs.contains(name))
       refuse_input(name, "was set for the plan, and is not set now");
-    else if (!checksum.empty() && checksum != input_checksum(inputs.at(name), salt))
+    else if (checksum.empty() ? runtime::is_unset(inputs.at(name).without_deep_marks())
+                              : basis.key_check == key.checksum("") && !key.matches(checksum, inputs.at(name)))
       refuse_input(name, "has another value than in the plan");
   return !run.diags.has_errors();
 }

@@ -2,34 +2,35 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 
 #include "tools/driver/approval/approved_reads.h"
-#include "tools/driver/run/run.h"
 
 namespace pravo::driver {
-
-struct StateVersion {
-  std::string lineage;  // a salted digest, since the key of the state is made from it
-  uint64_t serial = 0;
-  bool is_recovered = false;  // a killed apply has changed more than the serial tells
-};
 
 struct PlanBasis {
   std::string sources;  // a digest
   std::string state;    // Run::state_digest()
-  StateVersion version;
+  uint64_t serial = 0;
+  bool is_recovered = false;                     // a killed apply has changed more than the serial tells
   std::map<std::string, std::string> providers;  // their versions
-  std::map<std::string, std::string> inputs;     // a checksum for each variable and tag; empty for a secret
+  std::set<std::string> policies;                // digests
+  std::map<std::string, std::string> servers;    // as runtime::ServerVariables
+  std::string key_check;                         // the checksum of an empty name
+  std::string unsaved_key;                       // for a root without one, if the change set goes to no file
+  std::map<std::string, std::string> inputs;     // Disclosure::fix() of each variable and tag
   std::string timestamp;                         // of `plantimestamp()`
   bool is_strict = false;
-  ApprovedReads reads{};
-  std::vector<std::string> allowed_destroys{};  // the arguments of `-allow-destroy`
+  ApprovedReads reads;
+  std::vector<std::string> allowed_destroys;  // the arguments of `-allow-destroy`
 };
 
-// Without the reads. Requires a plan whose secrets were traced.
-PlanBasis basis_of(Run& run, const runtime::Plan& plan, const std::string& salt);
-// False after an error. It does not read the state.
-bool check_basis(Run& run, const PlanBasis& basis, const std::string& salt);
+// Requires a plan whose secrets were traced. `earlier` are the changes of the roots that are applied before this one.
+// Adds a warning to the review that names what is not fixed.
+PlanBasis basis_of(Run& run, const runtime::Plan& plan, const EarlierChanges& earlier, const ChecksumKey& key,
+                   Review& review);
+// False after an error. With another key than that of the plan, it does not compare the values of inputs.
+bool check_basis(Run& run, const PlanBasis& basis, const ChecksumKey& key);
 
 }  // namespace pravo::driver

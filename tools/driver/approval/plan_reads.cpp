@@ -10,6 +10,7 @@
 #include "runtime/exec/guards/read_objects.h"
 #include "runtime/show/published_plan.h"
 #include "runtime/support/json_members.h"
+#include "tools/driver/approval/provisioner_files.h"
 #include "tools/driver/approval/value_outline.h"
 #include "tools/driver/repository/state_reads.h"
 
@@ -38,6 +39,8 @@ void add_unseen_results(const runtime::Order& order, const runtime::Plan& plan, 
     for (size_t i = 0; i < change.after.length(); ++i)
       if (!is_shown_in_full(change.after.element(i), shown.element(i)))
         slice.add({module, order.modules.body(module).operand(info.inst, 0), {change.after.key(i).view()}});
+    for (const std::string_view name : change.write_only)
+      slice.add({module, order.modules.body(module).operand(info.inst, 0), {name.substr(0, name.find('.'))}});
     for (const ProvisionerInfo& provisioner : info.provisioners)
       if (change.action != runtime::Action::Update && !provisioner.on_destroy) slice.add({module, provisioner.config});
   }
@@ -48,25 +51,28 @@ void add_unseen_results(const runtime::Order& order, const runtime::Plan& plan, 
         slice.add({0, output.inst});
 }
 
-DataParts data_behind(const runtime::Order& order, passes::Slice& slice) {
-  DataParts out;
+struct SliceSources {
+  DataParts data;
+  std::set<std::string> variables;
+  std::set<std::pair<uint32_t, uint32_t>> calls;
+};
+
+SliceSources sources_of_slice(const runtime::Order& order, passes::Slice& slice) {
+  SliceSources out;
   slice.run([&](const passes::ValuePart& part) {
     const ModuleBody& body = order.modules.body(part.module);
-    const OpKind kind = body.inst(part.id).kind;
-    if (kind != OpKind::Data) return kind != OpKind::Resource && kind != OpKind::Ephemeral;
+    const Inst& inst = body.inst(part.id);
+    if (inst.kind == OpKind::Variable && part.module == 0)
+      out.variables.emplace(order.modules.program().text(NameId(inst.payload)));
+    if (inst.kind == OpKind::Call) out.calls.emplace(part.module, part.id.index);
+    if (inst.kind != OpKind::Data) return inst.kind != OpKind::Resource && inst.kind != OpKind::Ephemeral;
     const bool has_key = part.path.size() > 1 && !part.path.back().empty();
-    out[{part.module, part.id.index}].emplace(part.attribute(), has_key ? part.path[part.path.size() - 2] : "");
+    out.data[{part.module, part.id.index}].emplace(part.attribute(), has_key ? part.path[part.path.size() - 2] : "");
     // Only the apply may read it, as it does a policy document with an unknown id.
     slice.add({part.module, body.operand(part.id, 0)});
     return false;
   });
   return out;
-}
-
-DataParts data_behind_unseen(const runtime::Order& order, const runtime::Plan& plan) {
-  passes::Slice slice(order.modules, passes::Slice::Reach::Decisions);
-  add_unseen_results(order, plan, slice);
-  return data_behind(order, slice);
 }
 
 // Also behind the objects without a change, such as a key policy that names the caller.
@@ -81,7 +87,7 @@ DataParts data_behind_results(const runtime::Order& order, const runtime::Plan& 
     slice.add({module, order.graph.info(node).expand});
   }
   for (const OutputInfo& output : order.modules.body(0).outputs) slice.add({0, output.inst});
-  return data_behind(order, slice);
+  return sources_of_slice(order, slice).data;
 }
 
 std::string name_of_part(std::string_view attribute, std::string_view key) {
@@ -99,13 +105,9 @@ void add_unseen(DataRead& read, std::string_view attribute, std::string_view key
       read.unseen[name_of_part(attribute, name.view())] = member;
 }
 
-}  // namespace
-
-std::vector<DataRead> data_reads_of(const Run& run, const runtime::Plan& plan) {
-  const runtime::Order& order = *run.context().order;
+std::vector<DataRead> data_reads_of(const runtime::Order& order, const runtime::Plan& plan, DataParts unseen,
+                                    const std::map<std::string, std::string>& built) {
   DataParts used = data_behind_results(order, plan);
-  DataParts unseen = data_behind_unseen(order, plan);
-  const std::map<std::string, std::string> built = runtime::used_built_files(run.context(), plan);
   std::vector<DataRead> out;
   runtime::for_each_read(plan, [&](const runtime::InstanceChange& change) {
     const auto node = runtime::declared_block(order.graph, change.address.resource);
@@ -128,6 +130,31 @@ std::vector<DataRead> data_reads_of(const Run& run, const runtime::Plan& plan) {
   return out;
 }
 
+}  // namespace
+
+PlanReads reads_of(const Run& run, const runtime::Plan& plan, const EarlierChanges& earlier) {
+  const runtime::Order& order = *run.context().order;
+  passes::Slice slice(order.modules, passes::Slice::Reach::Decisions);
+  add_unseen_results(order, plan, slice);
+  SliceSources unseen = sources_of_slice(order, slice);
+  // What a provider reads for its login is meant to be current.
+  for (uint32_t module = 0; module < order.modules.size(); ++module)
+    for (const ProviderInfo& provider : order.modules.body(module).providers) slice.add({module, provider.inst});
+  unseen.variables.merge(sources_of_slice(order, slice).variables);
+  const std::map<std::string, std::string> built = runtime::used_built_files(run.context(), plan);
+  PlanReads out{data_reads_of(order, plan, std::move(unseen.data), built), provisioner_files(run, plan, earlier),
+                plan.server_arguments, std::move(unseen.variables)};
+  for (const auto& [source, digest] : built) out.files[source] = {digest, true};
+  std::set<std::string_view> behind_changes;
+  for (const runtime::PlannedFile& file : plan.files) behind_changes.insert(file.path);
+  for (const runtime::PlannedFile& file : plan.all_files) {
+    const bool is_unseen = std::ranges::any_of(file.sites, [&](auto site) { return unseen.calls.contains(site); });
+    if (file.kind == runtime::PlannedFile::Kind::Contents && (is_unseen || behind_changes.contains(file.path)))
+      out.files[file.path] = {file.digest, file.is_template && !file.sensitive, is_unseen, false, file.sensitive};
+  }
+  return out;
+}
+
 std::map<std::string, Value> parts_of_result(const Value& result) {
   std::map<std::string, Value> out;
   for (const Str& attribute : result.keys().all()) {
@@ -135,13 +162,6 @@ std::map<std::string, Value> parts_of_result(const Value& result) {
     for (size_t i = 0; value.is_keyed() && i < value.length(); ++i)
       out[name_of_part(attribute.view(), value.key(i).view())] = member_of(value, value.key(i).view());
   }
-  return out;
-}
-
-std::map<std::string, std::string> file_reads_of(const Run& run, const runtime::Plan& plan) {
-  std::map<std::string, std::string> out = runtime::used_built_files(run.context(), plan);
-  for (const runtime::PlannedFile& file : plan.files)
-    if (file.kind == runtime::PlannedFile::Kind::Contents && !file.sensitive) out[file.path] = file.digest;
   return out;
 }
 

@@ -22,12 +22,26 @@ struct DataRead {
   std::map<std::string, Value> unseen{};
 };
 
-std::vector<DataRead> data_reads_of(const Run& run, const runtime::Plan& plan);
+struct FileRead {
+  std::string digest;
+  bool is_code = false;   // a script, a template or an archive, which needs no key for its checksum
+  bool is_unseen = true;  // no diff shows what is made of it
+  bool is_named = false;  // by a provisioner
+  bool has_secret_path = false;
+};
+
+struct PlanReads {
+  std::vector<DataRead> data;
+  std::map<std::string, FileRead> files;       // by path, or by the data source that has built one
+  std::map<std::string, std::string> servers;  // Plan::server_arguments
+  std::set<std::string> unseen_variables;      // of the root, that reach a provider or a part that no diff shows
+};
+
+using EarlierChanges = std::vector<const runtime::InstanceChange*>;
+
+PlanReads reads_of(const Run& run, const runtime::Plan& plan, const EarlierChanges& earlier = {});
 
 // Every part of a result that `DataRead::unseen` could name.
 std::map<std::string, Value> parts_of_result(const Value& result);
-
-// The digests of the files that the plan has read, by path, and of those that it has built, by data source.
-std::map<std::string, std::string> file_reads_of(const Run& run, const runtime::Plan& plan);
 
 }  // namespace pravo::driver

@@ -90,16 +90,16 @@ void members_of(ApprovedChange& one, auto member) {
 void members_of(PlanBasis& one, auto member) {
   member("sources", one.sources);
   member("state", one.state);
-  member("lineage", one.version.lineage);
-  member("serial", one.version.serial);
-  member("recovered", one.version.is_recovered);
+  member("serial", one.serial);
+  member("recovered", one.is_recovered);
   member("providers", one.providers);
+  member("policies", one.policies);
+  member("servers", one.servers);
+  member("key_check", one.key_check);
   member("inputs", one.inputs);
-  member("reads", one.reads.files);
   member("sealed_reads", one.reads.sealed);
   member("shown_reads", one.reads.shown);
-  member("read_parts", one.reads.parts);
-  member("signs", one.reads.signs);
+  member("checksums", one.reads.checksums);
   member("timestamp", one.timestamp);
   member("strict", one.is_strict);
   member("allow_destroy", one.allowed_destroys);

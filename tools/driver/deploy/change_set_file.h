@@ -11,7 +11,7 @@ namespace pravo::driver {
 
 // The only version that is written and applied. Raise it when an apply starts to rely on a new member, or when an older
 // pravoc would misread a change set.
-inline constexpr uint64_t kChangeSetVersion = 2;
+inline constexpr uint64_t kChangeSetVersion = 3;
 
 bool looks_like_change_set(std::string_view text);
 // False for a pipe, which can be read only once.

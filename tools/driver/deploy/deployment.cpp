@@ -7,7 +7,6 @@
 
 #include "ir/diagnostics/repository.h"
 #include "ir/program/cue_addresses.h"
-#include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/preview/root_queue.h"
 #include "tools/driver/run/plan_review.h"
@@ -48,7 +47,14 @@ class RootDeployer : public RunListener {
     }
     const std::unique_ptr<Run> run = runs_.open(out_.root, request_, *this);
     if (!run) return DeployStatus::Failed;
-    return check_basis(*run, approved_.basis, request_.deployment) ? DeployStatus::Waiting : DeployStatus::Refused;
+    if (!approved_.basis.inputs.empty()) {
+      const Diagnostics before = run->diags;
+      const std::optional<runtime::State> state = run->read_state(runtime::Recovery::InMemory);
+      if (!state) return DeployStatus::Failed;
+      run->diags = before;
+      take_key(*state);
+    }
+    return check_basis(*run, approved_.basis, key_) ? DeployStatus::Waiting : DeployStatus::Refused;
   }
 
   DeployStatus deploy(RunListener& progress) {
@@ -59,38 +65,42 @@ class RootDeployer : public RunListener {
   }
 
  private:
+  void take_key(const runtime::State& state) {
+    key_.key = state.applies.deployment.id == key_.salt ? state.applies.deployment.key : key_of_state(state);
+    if (key_.key.empty()) key_.key = approved_.basis.unsaved_key;
+  }
+
   DeployStatus plan_and_apply(Run& run, RunListener& progress) {
     const std::string& id = request_.deployment;
-    if (!check_basis(run, approved_.basis, id)) return DeployStatus::Refused;
     std::optional<runtime::State> state = run.read_state(runtime::Recovery::InMemory);
     if (!state) return DeployStatus::Failed;
     if (state->applies.deployment == runtime::DeploymentRecord{id, true}) return DeployStatus::AlreadyApplied;
+    take_key(*state);
+    if (!check_basis(run, approved_.basis, key_)) return DeployStatus::Refused;
     const EarlierAttempt attempt = attempt_in(*state, id);
-    const StateVersion& planned = approved_.basis.version;
-    const std::string state_key = attempt.exists ? state->applies.deployment.key : key_of_state(*state);
-    run.keep_deployment_key(state_key);
-    std::optional<ReplayedReads> replayed = open_replayed(approved_.basis.reads, id, state_key);
+    const PlanBasis& planned = approved_.basis;
+    run.keep_deployment_key(key_.key);
+    std::optional<ReplayedReads> replayed = open_replayed(approved_.basis.reads, key_);
     const bool is_current =
-        replayed &&
-        (attempt.exists || (state->serial == planned.serial && run.is_recovered() == planned.is_recovered &&
-                            (planned.serial == 0 || planned.lineage == runtime::sha256_hex(id + state->lineage))));
+        replayed && planned.key_check == key_.checksum("") &&
+        (attempt.exists || (state->serial == planned.serial && run.is_recovered() == planned.is_recovered));
     replayed_ = std::move(replayed).value_or(ReplayedReads());
     // Writing the changes of a journal raises the serial, so that comes after the comparison.
     if (is_current && !run.state().pending_journal().empty()) {
       run.diags = Diagnostics();
       state = run.read_state();
     }
-    if (!state || !plan_and_compare_reads(run, *state, state_key, progress)) return DeployStatus::Failed;
+    if (!state || !plan_and_compare_reads(run, *state, progress)) return DeployStatus::Failed;
     const bool has_changes =
         !find_unapproved({*plan_, runtime::View::Review}, run.schemas(), {}, Outliner(id), {}).empty();
     if (!is_current && !has_changes && plan_->deferrals.empty()) return DeployStatus::Unchanged;
-    if (!is_current)
+    if (!is_current) {
       run.diags.emit({}, diag::ChangeSetOutdated,
                      "its state has changed since the plan, so this could undo a later deployment");
-    if (const std::optional<DeployStatus> stopped = compare_with_approval(run, attempt))
-      return is_current ? *stopped : DeployStatus::Refused;
+      return DeployStatus::Refused;
+    }
+    if (const std::optional<DeployStatus> stopped = compare_with_approval(run, attempt)) return *stopped;
     refuse_new_findings(run);
-    if (!is_current) return DeployStatus::Refused;
     for (const std::string& subject : changed_reads_)
       run.diags
           .emit({}, diag::ChangeSetOutdated,
@@ -114,9 +124,9 @@ class RootDeployer : public RunListener {
   }
 
   // A secret that differs at each read, such as a new token, has not changed since the plan. A second plan tells.
-  bool plan_and_compare_reads(Run& run, const runtime::State& state, const std::string& key, RunListener& progress) {
+  bool plan_and_compare_reads(Run& run, const runtime::State& state, RunListener& progress) {
     const auto compare = [&] {
-      return find_changed_reads(run, *plan_, overruled_, approved_.basis.reads, request_.deployment, key,
+      return find_changed_reads(run, *plan_, overruled_, approved_.basis.reads, key_,
                                 attempt_in(state, request_.deployment).exists);
     };
     const Diagnostics before = run.diags;
@@ -142,7 +152,7 @@ class RootDeployer : public RunListener {
     options->timestamp = approved_.basis.timestamp;
     overruled_.clear();
     options->replay = [&](const InstanceAddress& address, const Value& present) {
-      Value approved = replay_read(replayed_, request_.deployment, address, present);
+      Value approved = replay_read(replayed_, key_, address, present);
       if (approved.equals_raw(present)) return approved;
       overruled_[address.to_string()] = present;
       replayed_blocks_.insert(address.resource.static_text());
@@ -158,7 +168,7 @@ class RootDeployer : public RunListener {
   std::optional<DeployStatus> compare_with_approval(Run& run, const EarlierAttempt& attempt) {
     const runtime::PublishedPlan published(*plan_, runtime::View::Review);
     const std::vector<UnapprovedChange> found =
-        find_unapproved(published, run.schemas(), approved_.approved, Outliner(request_.deployment), attempt);
+        find_unapproved(published, run.schemas(), approved_.approved, Outliner(key_.text()), attempt);
     if (found.empty()) return std::nullopt;
     std::set<std::string> subjects;
     for (const UnapprovedChange& change : found) subjects.insert(runtime::visible_line(change.subject));
@@ -209,6 +219,7 @@ class RootDeployer : public RunListener {
   RunRequest request_;
   RootRuns& runs_;
   RootDeployment& out_;
+  ChecksumKey key_{request_.deployment, ""};
   std::unique_ptr<runtime::Plan> plan_;
   ReplayedReads replayed_;
   std::map<std::string, Value> overruled_;  // as for find_changed_reads()

@@ -143,7 +143,10 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     if (base.exists()) options->is_protected_in_base = std::ref(protection);
     std::optional<runtime::State> stored = read_intended_state(*run);
     if (!stored) return std::nullopt;
-    const std::string state_key = id_.empty() ? "" : key_of_state(*stored);
+    // Nobody can test guesses against a change set that goes to no file.
+    const std::string unsaved_key = request.out.empty() ? id_ : "";
+    ChecksumKey key{id_, id_.empty() ? "" : key_of_state(*stored)};
+    if (key.key.empty()) key.key = unsaved_key;
     runtime::PlanResult planned = run->plan(*options, std::move(*stored));
     plan_ = std::move(planned.plan);
     if (!plan_) return std::nullopt;
@@ -171,17 +174,15 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
                   : result.is_certain                         ? PreviewStatus::Unchanged
                                                               : PreviewStatus::Unresolved;
     out_.counts = runtime::count_changes(plan);
-    std::optional<ReadApproval> reads;
-    if (!id_.empty()) {
-      reads.emplace(*run, plan, earlier_changes(), id_, state_key);
-      out_.earlier = root_.earlier;
-      out_.basis = basis_of(*run, plan, id_);
-      out_.basis.allowed_destroys = request.allowed_destroys;
-      out_.approved = approve_changes({plan, runtime::View::Review}, run->schemas(), Outliner(id_));
-    }
     out_.review = review_plan({plan, runtime::View::Review}, run->schemas());
     mark_harmless_destroys(*run, plan, out_.review);
-    if (reads) out_.basis.reads = reads->approve(out_.review);
+    if (!id_.empty()) {
+      out_.earlier = root_.earlier;
+      out_.basis = basis_of(*run, plan, earlier_changes(), key, out_.review);
+      out_.basis.unsaved_key = unsaved_key;
+      out_.basis.allowed_destroys = request.allowed_destroys;
+      out_.approved = approve_changes({plan, runtime::View::Review}, run->schemas(), Outliner(key.text()));
+    }
     for (const std::string& name : plan.deferrals.outputs) {
       ReviewChange& row = out_.review.changes.emplace_back();
       row.kind = runtime::RowKind::Output;
@@ -215,15 +216,15 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
 
   // A change set is one file for roots with different keys.
   static bool accepts_plain_text(Run& run) {
-    if (run.plan_cipher() == nullptr) return true;
+    if (run.plan_cipher() == nullptr || !run.encryption().has_plan_block) return true;
     Diagnostic d(diag::NotEncrypted.kind, {});
     d.message = "this root encrypts its saved plans, but a change set cannot be encrypted";
     d.help =
         "it would hold the planned values that are not secret; save a plan of this root alone, or apply `DIR/...` "
         "directly";
-    if (run.enforces_plan_encryption()) d.severity = Severity::Error;
+    if (run.encryption().enforces_plan) d.severity = Severity::Error;
     run.diags.add(std::move(d));
-    return !run.enforces_plan_encryption();
+    return !run.encryption().enforces_plan;
   }
 
   bool accepts_new_state(Run& run, const runtime::Plan& plan) {

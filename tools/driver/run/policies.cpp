@@ -16,6 +16,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/plan/staging/endangered_objects.h"
+#include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/root_description.h"
 #include "tools/driver/run/plan_document.h"
@@ -174,10 +175,13 @@ void Policies::load(const std::vector<std::string>& named, Compilation& compilat
   paths.insert(paths.end(), required.begin(), required.end());
   std::set<std::string> seen;
   std::vector<cue::Policy> loaded;
+  const auto first_file = static_cast<uint32_t>(compilation.sources.size());
   for (const std::string& path : paths)
     if (seen.insert(normal(path)).second)
       loaded.emplace_back(path, compilation.environment, compilation.sources, compilation.diags);
   if (loaded.empty()) return;
+  for (uint32_t file = first_file; file < compilation.sources.size(); ++file)
+    digests_.insert(runtime::sha256_hex(compilation.sources.text(FileId(file))));
   const std::vector<const ProviderSchema*> schemas = schemas_in_use(compilation);
   for (const cue::Policy& policy : loaded) {
     const bool library = std::ranges::any_of(loaded, [&](const cue::Policy& other) { return other.imports(policy); });

@@ -1,6 +1,7 @@
 // Finds the policies of a run and judges its plan by them (docs/reference/policies.md).
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,11 +23,14 @@ class Policies {
               Diagnostics& diags);
 
   std::vector<std::string> names() const;
+  // Of their files, and of those that they import.
+  const std::set<std::string>& digests() const { return digests_; }
 
  private:
   bool judge(const Result<Value>& document, Diagnostics& diags);
 
   std::vector<cue::Policy> policies_;
+  std::set<std::string> digests_;
 };
 
 }  // namespace pravo::driver

@@ -38,13 +38,13 @@ TF_VAR_key=$(signing_key 2) stale saved/app
 unset PRAVO_WRITE_ONLY_KEY TF_VAR_key SIGNING_KEY
 
 # Change sets with stored reads: they read image-2, and today's answer is image-3. Only a new plan may take that.
-# Version 2 is the current one. When it is raised, they are `refused`, and `deploy_anew` gives image-3.
 export IMAGE=image-3
 opens approved changes.json 'app/terraform_data.server=update fresh/terraform_data.server=create'
 says image-2 approved show changes.json || fail "approved: show lost the approved value"
-in_dir approved apply changes.json || fail "approved: the change set does not apply"
+refused approved changes.json
+deploy_anew approved
 for root in approved/app approved/fresh; do
-  [[ $(attribute $root terraform_data.server input) == image-2 ]] || fail "$root: the object lacks the approved image"
+  [[ $(attribute $root terraform_data.server input) == image-3 ]] || fail "$root: the object lacks the new image"
 done
 
 # The same, half applied in both languages. The states have the key of the reads, since their objects have changed.
@@ -52,15 +52,11 @@ touch ready
 opens half changes.json "app/terraform_data.done=replace app/terraform_data.failed[0]=create app/terraform_data.server=update \
 site/done=replace site/failed=create"
 done=$(attribute half/app terraform_data.done id)
-cp -r half half-anew
-deploy_anew half-anew 'app/terraform_data.failed[0]=replace app/terraform_data.server=update site/done=replace site/failed=create'
-in_dir half apply changes.json || fail "half: the change set does not continue"
-for pair in half:image-2 half-anew:image-3; do
-  dir=${pair%:*} IMAGE=${pair#*:}
-  [[ $done && $(attribute "$dir/app" terraform_data.done id) == "$done" ]] || fail "$dir: a finished object is replaced"
-  [[ $(attribute "$dir/app" terraform_data.server input) == "$IMAGE" && $(<"$dir/site/blocked/failed.txt") == "$IMAGE" ]] || fail "$dir: an object lacks $IMAGE"
-  unchanged "$dir" ./...
-done
+refused half changes.json
+deploy_anew half 'app/terraform_data.failed[0]=replace app/terraform_data.server=update site/done=replace site/failed=create'
+[[ $done && $(attribute half/app terraform_data.done id) == "$done" ]] || fail "half: a finished object is replaced"
+[[ $(attribute half/app terraform_data.server input) == "$IMAGE" && $(<half/site/blocked/failed.txt) == "$IMAGE" ]] || fail "half: an object lacks $IMAGE"
+unchanged half ./...
 unset IMAGE
 
 # The encrypted local state of a specification, its backup, and the journal of a killed run. encrypted-ids.txt has what they hide.

@@ -1,4 +1,7 @@
 """The blocks and commands that the tests of change sets share."""
+import json
+import re
+
 from project_case import ProjectCase, block
 
 
@@ -34,3 +37,18 @@ class Roots(ProjectCase):
     def commit(self):
         self.write(".gitignore", "terraform.tfstate*\n.terraform*\nchanges\n")
         self.pravoc("-ec", "git init -q; git add -A; git -c user.name=t -c user.email=t@t commit -qm.", program="sh")
+
+
+class LedgerRoots(Roots):
+    plugins = {"ledger": "PRAVOC_PROVIDER"}
+
+    def labels(self, root):
+        return {path.name: json.loads(text)["label"]
+                for path in (self.path / root / "objects").iterdir() if (text := path.read_text())}
+
+    def received(self, root, earlier):
+        """The provider's log, its objects, and what the provisioners wrote, with labels in place of ids."""
+        labels = earlier | self.labels(root)
+        files = [*(self.path / root).glob("objects/*"), *(self.path / root).glob("seen-*")]
+        texts = self.read(f"{root}/ledger.log").splitlines() + [path.read_text() for path in files]
+        return sorted(re.sub(r"[\w-]+", lambda word: labels.get(word[0], word[0]), text) for text in texts)

@@ -137,6 +137,9 @@ class Packages(Roots):
                 self.pravoc("init", "./...")
                 self.approve()
                 self.write("token", later)
+                if "sensitive" in value and later != "Kw82nVx5":  # a secret is compared, since it is not stored
+                    self.assertEqual(self.deploy(code=1), {"app": "refused"})
+                    continue
                 self.assertEqual(self.deploy(code=None), {"app": "applied"}, self.errors)
                 self.assertIn("Kw82nVx5", self.read("app/used"))
 

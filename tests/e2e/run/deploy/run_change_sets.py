@@ -59,6 +59,8 @@ class ChangeSets(Roots):
         self.apply("./...")
 
     def test_a_file_behind_a_hidden_value(self):
+        self.write("net/old.tf", data("old"))
+        self.apply("./...")
         self.write({"net/main.tf": data("a", 'input = sensitive(file("f"))'), "net/f": "reviewed"})
         self.approve()
         self.write("net/f", "edited")
@@ -207,7 +209,7 @@ class ChangeSets(Roots):
         text = self.read("changes")
         for damaged, message in ((text[:-9], "damaged"), (text.replace("create", "update"), "damaged"),
                                  (json.dumps(json.loads(text), indent=2), "edited"),
-                                 (text.replace(":2,", ":3,", 1), "needs a newer pravoc")):
+                                 (text.replace(":3,", ":4,", 1), "needs a newer pravoc")):
             self.write("changes", damaged)
             self.says("apply changes", message, code=1)
         self.write("app/main.tf", "invalid")

@@ -6,14 +6,12 @@
 The provider and the provisioners get what the saved plan gives them, or the root is refused before any change.
 """
 import collections
-import json
 import random
-import re
 import shutil
 import unittest
 
 from project_case import block
-from roots import Roots, runs
+from roots import LedgerRoots, runs
 from sampling import is_representative, sample_size
 
 HEAD = ('package estate\nimport ("pravo.dev/providers/acme/ledger", "pravo.dev/providers/hashicorp/local")\n'
@@ -56,20 +54,7 @@ def source(reads, uses, generation, in_cue):
     return {f"app/main.{'cue' if in_cue else 'tf'}": out, "app/ledger.log": ""}
 
 
-class ReadHistories(Roots):
-    plugins = {"ledger": "PRAVOC_PROVIDER"}
-
-    def labels(self, root):
-        return {path.name: json.loads(text)["label"]
-                for path in (self.path / root / "objects").iterdir() if (text := path.read_text())}
-
-    def received(self, root, earlier):
-        """The provider's log, its objects, and what the provisioners wrote, with labels in place of ids."""
-        labels = earlier | self.labels(root)
-        files = [*(self.path / root).glob("objects/*"), *(self.path / root).glob("seen-*")]
-        texts = self.read(f"{root}/ledger.log").splitlines() + [path.read_text() for path in files]
-        return sorted(re.sub(r"[\w-]+", lambda word: labels.get(word[0], word[0]), text) for text in texts)
-
+class ReadHistories(LedgerRoots):
     def history(self, number):
         rng, in_cue = random.Random(number), number % 3 == 2
         self.fresh_directory()
@@ -86,7 +71,7 @@ class ReadHistories(Roots):
             self.apply("./...")
         self.write({read.name: f"{read.name}-release-1.4.0" for read in reads if rng.random() < 0.6})
         self.write(source(reads, uses, rng.randint(1, 2), in_cue))
-        self.approve()
+        named = self.approve().stdout.partition("another value of:")[2].strip().split("\n")[0]
         for read in reads:
             if read.is_marked:
                 self.assertNotIn(f"{read.name}-release", self.read("changes"))
@@ -103,7 +88,11 @@ class ReadHistories(Roots):
         untouched = self.received("app", earlier)
         self.pravoc("apply", "saved", cwd="control")
         is_refused = self.deploy(code=None) == {"app": "refused"}
-        self.assertEqual(self.received("app", earlier), untouched if is_refused else self.received("control", earlier))
+        # Without a state, the review names the reads that it does not show.
+        if not any(f"{read.name}," in named + ","
+                   for read in reads if read.behaviour != "stays"):
+            self.assertEqual(self.received("app", earlier),
+                             untouched if is_refused else self.received("control", earlier))
         self.assertNotIn("-release-", self.errors)
         # With a state, only a secret is a reason.
         reasons = [read for read, _ in uses.values() if read.behaviour != "stays" and (read.is_marked or not has_state)]

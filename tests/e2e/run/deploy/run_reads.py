@@ -54,13 +54,18 @@ class Reads(Roots):
             if (is_marked and sink == "output") or not (has_state or changes):
                 continue
             with self.subTest(sink=sink, is_marked=is_marked, changes=changes, has_state=has_state):
-                self.start(source("../store", "local_sensitive_file" if is_marked else "local_file") + text, has_state)
+                kind = "local_sensitive_file" if is_marked else "local_file"
+                review = self.start(source("../store", kind) + text, has_state).stdout
+                is_named = f"another value of: app: data.{kind}.v" in " ".join(review.split())
+                self.assertEqual(is_named, not has_state and (is_marked or not is_shown))
+                if is_named:
+                    continue
                 self.assertEqual(APPROVED in self.read("changes"), is_shown and not is_marked)
                 shutil.copytree(self.path / "app", self.path / "control")
                 self.pravoc("plan", "-out=saved", cwd="control")
                 self.write("store", LATER if changes else APPROVED)
                 self.pravoc("apply", "saved", cwd="control")
-                is_refused = changes and (is_marked or sink == "hidden output" or not (is_shown or has_state))
+                is_refused = changes and (is_marked or sink == "hidden output")
                 self.assertEqual(self.deploy(code=None), {"app": "refused" if is_refused else "applied"}, self.errors)
                 self.assertEqual(self.applied("app"), set() if is_refused else self.applied("control"))
                 self.assertNotIn("release-", self.errors)
@@ -70,7 +75,6 @@ class Reads(Roots):
         self.says("apply changes", "`data.local_file.v` now has another result; the approved one is used")
         self.assertIn(self.read("app/seen").strip(), self.out("show", "changes"))
         for kind, has_state, text, code in (("local_file", True, "the approved one is used", 0),
-                                            ("local_file", False, "apply this root alone", 1),
                                             ("local_sensitive_file", True, "differs at each read", 0)):
             self.start(source("/proc/sys/kernel/random/uuid", kind) + SINKS["provisioner"][0], has_state)
             self.says("apply changes", text, code=code)
@@ -90,14 +94,11 @@ class Reads(Roots):
                 self.assertEqual(self.applied("app"), {APPROVED})
             self.says("plan -detailed-exitcode app", code=2)
 
-    def test_a_secret_without_a_state(self):
-        text = source("../store", "local_sensitive_file") + SINKS["argument"][0]
+    def test_a_secret_has_a_checksum_only_with_a_state(self):
         for has_state in False, True:
-            self.assertEqual("may not notice a new value" in self.start(text, has_state).stdout, not has_state)
-            self.assertEqual(bool(json.loads(self.read("changes"))["contents"]["roots"][0]["basis"]["read_parts"]),
+            self.start(source("../store", "local_sensitive_file") + SINKS["argument"][0], has_state)
+            self.assertEqual(bool(json.loads(self.read("changes"))["contents"]["roots"][0]["basis"]["checksums"]),
                              has_state)
-            self.write("store", LATER)
-            self.assertEqual(self.deploy(code=1), {"app": "refused"})
 
     def test_a_shown_version_does_not_cover_a_later_secret(self):
         self.start(source("../store", "local_sensitive_file") +
@@ -143,6 +144,8 @@ class Reads(Roots):
     def test_an_output_of_another_state_in_a_provisioner(self):
         for text, status in (APPROVED, "applied"), (LATER, "refused"):
             self.fresh_directory()
+            self.write("app/old.tf", data("old"))
+            self.apply("./...")
             self.write({"net/main.tf": output(f'"{APPROVED}"'),
                         "app/main.tf": reads("net") + data("a", runs(SEEN % "local.up"))})
             self.apply(cwd="net")

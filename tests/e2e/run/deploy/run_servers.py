@@ -99,11 +99,40 @@ class WithVault(Roots):
         server.call("POST", "sys/mounts/ledger", {"type": "kv"})
         self.says("apply changes", "differs from the approved one in `accessor`", code=1)
 
+    def test_a_saved_plan_is_for_one_server(self):
+        planned, other = self.start("."), self.enterContext(servers.Vault())
+        self.write(MOUNT)
+        self.apply()
+        other.call("POST", "sys/mounts/ledger", {"type": "kv"})
+        self.pravoc("plan", "-replace=vault_mount.a", "-out=saved")
+        self.pravoc("apply", "saved", **other.variables())  # the provider block has the address
+        self.write({"provider.tf": "", "main.tf": ""})
+        for options in ((), ("-destroy",)):
+            self.pravoc("plan", "-out=saved", *options, **planned.variables())
+            self.refused("plan-of-other-server", "apply", "saved", **other.variables())
+        self.assertIn("ledger/", other.call("GET", "sys/mounts"))
+        token = planned.call("POST", "auth/token/create", {})["auth"]["client_token"]
+        self.pravoc("apply", "saved", **planned.variables() | {"VAULT_TOKEN": token})
+
+    def test_an_address_from_a_file(self):
+        planned, other = self.start("."), self.enterContext(servers.Vault())
+        self.write({"main.tf": MOUNT, "address": f"http://{planned.address}",
+                    "provider.tf": block('provider "vault"', 'address = file("address")',
+                                         f'token = "{planned.token}"')})
+        self.pravoc("plan", "-out=saved")
+        self.approve()
+        self.write("address", f"http://{other.address}")
+        for plan in ("saved", "changes"):
+            self.says(f"apply {plan}", ".address`", code=1)
+        self.assertNotIn("ledger/", other.call("GET", "sys/mounts"))
+        self.write("address", f"http://{planned.address}")
+        self.deploy()
+
     def test_a_name_or_a_server_changes_after_the_approval(self):
         server = self.start("app")
         self.write("app/main.tf", POLICY)
         self.approve()
-        self.says("apply changes", "`$VAULT_NAMESPACE` was not set for the plan", code=1, VAULT_NAMESPACE="other")
+        self.says("apply changes", "`$VAULT_NAMESPACE` differs", code=1, VAULT_NAMESPACE="other")
         server.call("PUT", "sys/policies/acl/reader", {"policy": "# theirs"})
         self.says("apply changes", "a pre-flight finding that nobody has reviewed", code=1)
         server.call("DELETE", "sys/policies/acl/reader")
@@ -202,16 +231,18 @@ class WithFiles(Roots):
         self.assertEqual(self.deploy(), {".": "applied"})
 
     def test_a_data_source_behind_an_unknown_value(self):
-        self.write({"used": "1", "unused": "1", "main.tf": "".join(
+        self.write("main.tf", data("first"))
+        self.pravoc("init")
+        self.apply()
+        self.write({"used": "1", "unused": "1", "main.tf": data("first") + "".join(
             block(f'data "local_file" "{name}"', f'filename = "{name}"') for name in ("used", "unused")) + data("a") +
             data("b", 'input = "${terraform_data.a.id} ${data.local_file.used.content} ${local.name}"') +
             block("locals", "name = data.local_file.unused.filename")})
         self.pravoc("init")
         self.approve()
         self.write({"used": "2", "unused": "2"})
-        self.says("apply changes", "`data.local_file.used.content` has other contents", code=1)
-        self.write("used", "1")
         self.assertEqual(self.deploy(), {".": "applied"})
+        self.assertRegex(self.instances("b")[0]["attributes"]["input"]["value"], " 1 unused$")
 
     def test_a_deletion_that_a_failed_apply_has_stored(self):
         self.write(data("a", "triggers_replace = uuid()", runs("test ! -e broken")) +
