@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "build type" FORCE)
@@ -75,12 +75,14 @@ pravo_layer(driver FOLDER tools/driver
 
 pravo_tool(pravoc
   LIBRARIES pravo_static pravo_driver pravo::edit)
-# Loading and relocating the shared C++ library would cost at every start.
-if(NOT PRAVO_SANITIZE)
-  target_link_options(pravoc_lib INTERFACE -static-libstdc++ -static-libgcc)
-endif()
 pravo_tool(pravoc-provider
   LIBRARIES pravo_runtime)
+# Debian's shared C++ library is older than the compiler's, and loading it would cost at every start.
+if(NOT PRAVO_SANITIZE)
+  target_link_options(pravoc_lib INTERFACE -static-libstdc++ -static-libgcc)
+  target_link_options(pravoc-provider_lib INTERFACE -static-libstdc++ -static-libgcc)
+  target_link_options(pravo_grpc PRIVATE -static-libstdc++ -static-libgcc -Wl,--exclude-libs,ALL)
+endif()
 
 pravo_tool(barerun LIBRARIES pravo_runtime)
 

@@ -34,9 +34,7 @@ jobs:
           persist-credentials: false
           # The lint compares with the commit in tools/lint/baseline.txt.
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchain
       - uses: actions/cache@v4
         with:
           path: |
@@ -76,6 +74,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: ./.github/actions/toolchain
       - uses: actions/cache@v4
         with:
           path: ~/.cache/ccache

@@ -46,9 +46,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchain
       # The cache of ci.yml. These jobs save none, because theirs would evict it.
       - uses: actions/cache/restore@v4
         with:

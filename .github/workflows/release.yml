@@ -27,9 +27,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchain
       - name: Check that the tag names the version
         if: github.ref_type == 'tag'
         run: grep -F "project(pravo VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
@@ -58,6 +56,9 @@ jobs:
         with:
           name: release-files
           path: dist
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - run: python3 tests/e2e/wasm/run_package.py dist/pravoc-*.tgz
         env:
           PYTHONPATH: tests/support

@@ -1,6 +1,6 @@
 # Run by `cmake --install`: installs the headers in `pending`, and all that they include, into `header_destination`.
 # They are looked up in `header_folders`.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 
 set(installed "")
 while(pending)

@@ -39,6 +39,8 @@ file(GLOB grpc_sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/runtime/provider
 add_library(pravo_grpc MODULE ${grpc_sources})
 pravo_own_target(pravo_grpc NO_PCH)
 target_link_libraries(pravo_grpc PRIVATE pravo::grpc)
+# Debian 12's Abseil includes <ciso646>, for which the C++ library has a #warning.
+target_compile_options(pravo_grpc PRIVATE -Wno-cpp)
 target_link_options(pravo_grpc PRIVATE "-Wl,-s")
 
 set(module "${PRAVO_GENERATED_DIR}/libpravo_grpc.so")

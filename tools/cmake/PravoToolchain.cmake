@@ -1,6 +1,25 @@
 # Language, warnings, sanitizers, and what makes builds and start-up fast.
 
-set(CMAKE_CXX_STANDARD 20)
+# conda-forge's cross compiler for arm64 is one release behind.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "GCC 16 is required, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}; set CXX to name another")
+endif()
+
+# Clang would take the C++ library of Debian's own GCC, which lacks much of C++23. tools/lint reads this variable too.
+if(NOT CMAKE_CROSSCOMPILING)
+  set(gcc g++)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    set(gcc "${CMAKE_CXX_COMPILER}")
+  endif()
+  execute_process(COMMAND "${gcc}" -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+  cmake_path(GET libgcc PARENT_PATH gcc_folder)
+  set(PRAVO_GCC_FOLDER "${gcc_folder}" CACHE INTERNAL "")
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${PRAVO_GCC_FOLDER}")
+  endif()
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
@@ -38,14 +57,13 @@ add_compile_definitions(PRAVO_VERSION="${PROJECT_VERSION}")
 
 add_compile_options(-Wall -Wextra -ffunction-sections -fdata-sections)
 # It guesses from signatures, and reports every reference that a temporary handle returns into shared data.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-dangling-reference)
 endif()
 if(PRAVO_WERROR)
   add_compile_options(-Werror)
-  # The optimizer's warnings have false positives in the standard library, which differ with each release. They fail the
-  # build only with the compiler that CI uses.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  # The optimizer's warnings have false positives in the standard library, which differ with each release.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_compile_options(-Wno-error=array-bounds -Wno-error=free-nonheap-object -Wno-error=maybe-uninitialized
       -Wno-error=stringop-overflow -Wno-error=stringop-overread)
   endif()
@@ -88,7 +106,7 @@ if(PRAVO_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
 endif()
 
 if(PRAVO_TIDY)
-  find_program(PRAVO_CLANG_TIDY NAMES clang-tidy-14 clang-tidy REQUIRED)
+  find_program(PRAVO_CLANG_TIDY NAMES clang-tidy-22 clang-tidy REQUIRED)
   # Set per target in PravoTargets: generated and third-party sources are not linted.
   set(PRAVO_TIDY_COMMAND "${PRAVO_CLANG_TIDY};--quiet;--warnings-as-errors=*")
 endif()

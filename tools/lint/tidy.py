@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 import changes
 
-CLANG_TIDY = "clang-tidy-14"
+CLANG_TIDY = "clang-tidy-22"
 # clang-tidy spends much of its time in the library headers, once for each translation unit.
 BATCH = 48
 # All checkouts share it, as they share ccache.
@@ -25,6 +25,8 @@ def compiler_flags(build: pathlib.Path) -> list[str]:
     """The include folders and macros of all targets. Sources are compiled in batches, so few have their own entry."""
     # First, so that it hides the headers that Clang cannot read (PravoDependencies.cmake).
     flags = {f"-isystem{build}/generated/antlr-runtime": None}
+    for folder in re.findall(r"^PRAVO_GCC_FOLDER:\w+=(.+)$", (build / "CMakeCache.txt").read_text(), re.M):
+        flags[f"--gcc-install-dir={folder}"] = None
     for entry in json.loads((build / "compile_commands.json").read_text()):
         words = iter(shlex.split(entry["command"]))
         for word in words:
@@ -73,7 +75,7 @@ class Tidy:
         with tempfile.NamedTemporaryFile("w", prefix="UnifiedSource", suffix=".cpp") as unit:
             unit.writelines(f'#include "{self.root / path}"\n' for path in batch)
             unit.flush()
-            if len(batch) > 1 and self.run(["clang++-14", "-fsyntax-only", "-ferror-limit=1", *self.flags,
+            if len(batch) > 1 and self.run(["clang++-22", "-fsyntax-only", "-ferror-limit=1", *self.flags,
                                             unit.name]).returncode:
                 half = len(batch) // 2
                 return "\n".join(filter(None, map(self.check, (batch[:half], batch[half:]))))

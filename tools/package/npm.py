@@ -38,7 +38,7 @@ def stage(build: pathlib.Path, package: pathlib.Path) -> None:
         "license": "Apache-2.0",
         "type": "commonjs",
         "bin": {"pravoc": "pravoc.js"},
-        "engines": {"node": ">=18"},
+        "engines": {"node": ">=26"},
     }
     (package / "package.json").write_text(json.dumps(manifest, indent=2) + "\n")
 

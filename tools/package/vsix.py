@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """usage: vsix.py BUILD DIR. Packs the VS Code extension with the WebAssembly server in BUILD, and prints the path.
 
-A .vsix is a zip file with two manifests. Writing it here spares the build `vsce`, which needs a later Node.js than
-Debian 12 has.
+A .vsix is a zip file with two manifests. Writing it here spares the build `vsce` and its dependencies.
 """
 import json
 import mimetypes

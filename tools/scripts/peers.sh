@@ -122,11 +122,9 @@ install_named() {
     # The oldest release that pravoc takes turns with.
     terraform-1.5) install_package terraform-1.5 terraform 1.5.7; ln -sf "$dir/$1/bin/terraform" "$dir/bin/$1" ;;
     glibc-2.28) install_package glibc-2.28 "sysroot_linux-$(uname -m | sed s/x86_64/64/)" 2.28 --no-deps ;;
-    # The versions of Debian 13. Only the headers of LLVM are used.
-    gcc-14) install_package gcc-14 "gxx_impl_linux-$(uname -m | sed s/x86_64/64/)" 14.2.0 ;;
-    llvm-19) install_package llvm-19 llvmdev 19.1.7 --no-deps ;;
+    gcc-arm64) install_package gcc-arm64 gxx_impl_linux-aarch64 15.2.0 ;;
     emscripten) install_package emscripten emscripten 4.0.9 ;;
-    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5 terraform-1.5 glibc-2.28 gcc-14 llvm-19 emscripten tier-terraform tier-services" ;;
+    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5 terraform-1.5 glibc-2.28 gcc-arm64 emscripten tier-terraform tier-services" ;;
   esac
 }
 

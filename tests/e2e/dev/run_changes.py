@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The lint and debian13 look at what has changed, and at everything when they cannot tell."""
+"""The lint looks at what has changed, and at everything when it cannot tell."""
 import sys
 import unittest
 
