@@ -335,8 +335,9 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
     if (recorded.find(change.provider) == recorded.end()) recorded.insert(change.provider);
   load_schemas(needed_providers(context.program, recorded), providers);
   if (!check_contents(context, providers, plan, diags)) return result;
+  ObjectsByAddress outside_changes = read_outside_changes(context, providers, plan);
   ApplyWalk walk(context, providers, found, plan, writer, result);
-  walk.apply();
+  walk.apply(std::move(outside_changes));
   result.ok = !found.has_errors();
   if (!result.ok) warn_of_diverging_secrets(plan, *context.order, providers, found, &result.state);
   diags.append(std::move(found));

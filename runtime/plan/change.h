@@ -70,6 +70,23 @@ struct ImportKey {
   std::string text() const;
 };
 
+// Why the apply reads a kept object again, and restores it if needed (docs/decisions/repairs.md).
+struct Reread {
+  std::vector<std::string> after;  // the replaced instances that it refers to
+  bool is_indirect = false;        // it refers to them only through other kept instances
+  bool holds_data = false;         // and nobody has confirmed their loss, so an empty object must not hide it
+
+  bool empty() const { return after.empty(); }
+};
+
+// An argument that differs from its configuration, and that a `lifecycle` block of `pravoc.hcl` ignores.
+struct HiddenDifference {
+  std::string argument;
+  std::string setting;  // "pravoc.hcl:3"
+
+  std::string text() const { return "`" + argument + "` differs, but " + setting + " ignores that"; }
+};
+
 struct InstanceChange {
   InstanceAddress address;
   std::string previous_address;  // where the last run left the object; empty: it has not moved
@@ -96,6 +113,8 @@ struct InstanceChange {
   std::string cause;                    // of a replacement, in one line without values; empty: `reason` says it all
   bool unread = false;                  // the record has stood in for the object
   bool keeps_deposed = false;  // of CreateThenDelete: deferred objects use the old one, so a later round destroys it
+  Reread reread{};
+  std::vector<HiddenDifference> hidden_differences{};
 
   bool has_moved() const { return !previous_address.empty(); }
   bool is_import() const { return !import.empty(); }

@@ -122,6 +122,12 @@ void append_change(std::string& out, std::string_view kind, const InstanceChange
   record.text("cause", change.cause);
   record.flag("unread", change.unread);
   record.flag("keeps_deposed", change.keeps_deposed);
+  record.texts("reread_after", change.reread.after);
+  record.flag("reread_indirectly", change.reread.is_indirect);
+  record.flag("reread_holds_data", change.reread.holds_data);
+  std::map<std::string, std::string> hidden;
+  for (const HiddenDifference& one : change.hidden_differences) hidden.emplace(one.argument, one.setting);
+  record.text_map("hidden_differences", hidden);
   record.count("schema", change.schema_version);
 }
 

@@ -349,6 +349,14 @@ class PlanParser {
         change.unread = read_flag(reader_);
       } else if (key == "keeps_deposed") {
         change.keeps_deposed = read_flag(reader_);
+      } else if (key == "reread_after") {
+        read_elements(reader_, [&] { change.reread.after.push_back(read_text(reader_)); });
+      } else if (key == "reread_indirectly" || key == "reread_holds_data") {
+        (key == "reread_indirectly" ? change.reread.is_indirect : change.reread.holds_data) = read_flag(reader_);
+      } else if (key == "hidden_differences") {
+        read_members(reader_, [&](std::string_view argument) {
+          change.hidden_differences.push_back({std::string(argument), read_text(reader_)});
+        });
       } else if (key == "schema") {
         change.schema_version = read_count(reader_);
       } else {

@@ -1,4 +1,5 @@
-// What every view of a plan says beside a change: that it undoes drift, and what pre-flight checks found.
+// What every view of a plan says beside a change: that it undoes drift, what is read again after it, and what
+// pre-flight checks found.
 #pragma once
 
 #include <map>
@@ -18,6 +19,8 @@ class ChangeRemarks {
  private:
   std::map<InstanceAddress, const InstanceChange*> drift_;
   std::multimap<std::string, std::string> findings_;
+  // By replacement, and by whether they hold data.
+  std::map<std::pair<std::string, bool>, std::vector<std::string>> rereads_;
 };
 
 }  // namespace pravo::runtime

@@ -6,6 +6,7 @@
 #include "runtime/show/invocations.h"
 #include "runtime/show/json_parts.h"
 #include "runtime/show/show.h"
+#include "runtime/support/json_fields.h"
 #include "runtime/support/json_members.h"
 
 namespace pravo::runtime {
@@ -108,6 +109,16 @@ void write_changes(JsonWriter& w, std::string_view name, const std::vector<Insta
     if (is_destroy(change.action) && lost.contains(change.address.to_string())) {
       w.key("holds_data");
       w.flag(true);
+    }
+    if (!change.reread.empty()) {
+      w.key("restored_after");
+      w.raw(json_list(change.reread.after, json_text));
+    }
+    if (!change.hidden_differences.empty()) {
+      w.key("hidden_differences");
+      w.raw(json_list(change.hidden_differences, [](const HiddenDifference& one) {
+        return format_text_fields({{"argument", one.argument}, {"setting", one.setting}});
+      }));
     }
     if (change.unread) {
       w.key("unread");

@@ -78,7 +78,7 @@ Step<> ApplyWalk::run_data(TaskId id, Planned& planned) {
 
 const Value* ApplyWalk::promised_output(const ModuleInstance& module, InstId output) const {
   const auto found = plan_.promised_outputs.find({module.path->text(), output});
-  return found == plan_.promised_outputs.end() ? nullptr : &found->second;
+  return found == plan_.promised_outputs.end() || !repaired_.empty() ? nullptr : &found->second;
 }
 
 Step<> ApplyWalk::run_output(TaskId id) {
@@ -95,10 +95,10 @@ Step<> ApplyWalk::run_output(TaskId id) {
   const bool after_failure = needs != kNoNode && completion_.has_failed(needs);
   if (after_failure && !info.after.empty()) return Halt::Failed;
   PRAVO_AWAIT(check_output_preconditions(id));
-  // What the plan showed is what is recorded, whatever files say by now.
+  // What the plan showed is what is recorded, whatever files say by now. A repair may have changed an id.
   const auto planned = std::ranges::lower_bound(plan_.outputs, name, {}, &OutputChange::name);
   const bool is_planned = planned != plan_.outputs.end() && planned->name == name;
-  const bool promised = is_planned && planned->after.is_wholly_known();
+  const bool promised = is_planned && planned->after.is_wholly_known() && repaired_.empty();
   Evaluated result =
       promised && !after_failure ? Evaluated{Slot::State::Ready, {}, 0} : interpreter_.evaluate(module, info.inst);
   if (promised) result.value = planned->after;

@@ -52,8 +52,9 @@ ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, D
     reporter_.add_unmarked(Value::string(text).with_marks(MarkSet::Sensitive));
 }
 
-void ApplyWalk::apply() {
+void ApplyWalk::apply(ObjectsByAddress outside_changes) {
   if (!metas_.valid()) return;
+  outside_changes_ = std::move(outside_changes);
   if (!plan_.invocations.empty()) actions_ = std::make_unique<ActionInvoker>(action_walk(), plan_, state_);
   if (!plan_.files.empty() &&
       !host_.expect(plan_.files, calls_behind_changes(plan_, modules_, graph_, providers_.registry())))
@@ -121,6 +122,7 @@ void ApplyWalk::take_plan() {
     Planned& planned = planned_[node.change->address.to_string()];
     planned.change = node.change;
     planned.node = &node;
+    if (!node.change->reread.empty()) planned.rereading = std::make_shared<Rereading>();
     if (node.reference != kNoNode) ++open_changes_[node.reference];
   }
   add_destroy_tasks();
@@ -187,7 +189,7 @@ void ApplyWalk::found_instance(ModuleInstance& module, uint32_t resource, uint32
                          info.skip_destroy);
     state_.set_protected(where, is_protected(interpreter_, module, info));
     if (plan_.review.hidden) state_.set_hidden(where, plan_.review.hidden_of_object(name));
-    if (info.conditions.empty() && completion_.is_complete(graph_.needs_of(n)))
+    if (info.conditions.empty() && !planned.rereading && completion_.is_complete(graph_.needs_of(n)))
       return finish_row(module, resource, row, planned.change->after, false);
   }
   bool own = planned.node->waits_for_replaced() && !destroys_[planned.node->replaced].done;
@@ -277,6 +279,7 @@ Step<> ApplyWalk::run_instance(TaskId id) {
   const auto found = planned_.find(where.to_string());
   Planned* planned = found == planned_.end() ? nullptr : &found->second;
   if (provisioners_.resume(id)) return {};
+  if (planned != nullptr && planned->rereading) PRAVO_AWAIT(reread(id, *planned));
   // What has nothing to do is done when all that it needs is done: others may rely on that order.
   const bool nothing_to_do = planned == nullptr || planned->change->action == Action::NoOp;
   if (nothing_to_do && !completion_.await(id, graph_.needs_of(n))) return Halt::Waiting;
@@ -323,8 +326,10 @@ Step<> ApplyWalk::run_managed(TaskId id, Planned& planned) {
   const ProviderPlace* place = needs_place ? places_.await(id, used, *provider) : nullptr;
   if (needs_place && place == nullptr) return Halt::Waiting;
   Value config;
-  // A provider under development may have another schema than at plan.
-  if (change.computed && change.after.is_compound() && shape_faults(type.block, change.after).empty()) {
+  if (planned.config) {
+    config = *planned.config;
+  } else if (change.computed && change.after.is_compound() && shape_faults(type.block, change.after).empty()) {
+    // A provider under development may have another schema than at plan, hence the test of the shape.
     config = config_of_planned(type.block, change.after, *change.computed);
     reporter_.secrets().add(with_private_marks(type.block, config));
   } else {

@@ -1,12 +1,14 @@
 // The walk that executes the order graph, and the stages that execution_graph.h adds to it for destroys.
 #pragma once
 
+#include <deque>
 #include <unordered_map>
 #include <unordered_set>
 
 #include "runtime/exec/apply/action_invoker.h"
 #include "runtime/exec/apply/apply_provisioners.h"
 #include "runtime/exec/apply/declared_objects.h"
+#include "runtime/exec/apply/outside_changes.h"
 #include "runtime/exec/apply/stage_gates.h"
 #include "runtime/exec/plan/stale/write_only_digests.h"
 #include "runtime/exec/preflight/phases.h"
@@ -20,7 +22,7 @@ class ApplyWalk : public Walk {
             StateWriter& writer, ApplyResult& result);
 
   // Carries the plan out; the result's state starts as the plan's prior state.
-  void apply();
+  void apply(ObjectsByAddress outside_changes);
 
  private:
   struct DestroyAction {
@@ -41,6 +43,14 @@ class ApplyWalk : public Walk {
     std::vector<DestroyAction> actions;                          // in their order
     size_t next_action = 0;
   };
+  // What is known so far of a kept object that is read again.
+  struct Rereading {
+    InstanceObject record;
+    PlanInput input;  // `refreshed` has what was read
+    Value config;
+    bool is_as_planned = false;
+    std::optional<PlanOutput> answer;
+  };
   struct Planned {
     const InstanceChange* change = nullptr;
     const ExecutionGraph::Change* node = nullptr;
@@ -48,8 +58,10 @@ class ApplyWalk : public Walk {
     bool held = false;      // its task waits for the destroy of the object before it
     bool needless = false;  // once all values were known nothing was left to change
     bool concluded = false;
-    TaskId task = UINT32_MAX;  // none before the instance is found
-    std::string write_only{};  // as in InstanceObject, once the change has succeeded
+    TaskId task = UINT32_MAX;                // none before the instance is found
+    std::string write_only{};                // as in InstanceObject, once the change has succeeded
+    std::shared_ptr<Rereading> rereading{};  // null once that is done
+    std::optional<Value> config{};           // of a repair
   };
 
   void found_instance(ModuleInstance& module, uint32_t resource, uint32_t row) override;
@@ -83,6 +95,14 @@ class ApplyWalk : public Walk {
                std::chrono::steady_clock::time_point since);
   void finish_applied(TaskId task, Planned& planned, Value value, bool there, bool good,
                       std::chrono::steady_clock::time_point since);
+  // --- apply_repairs.cpp
+  Step<> reread(TaskId task, Planned& planned);
+  Step<> plan_repair(TaskId task, Planned& planned);
+  Step<> take_repair(TaskId task, Planned& planned, const Rereading& found);
+  std::string_view obstacle_to_repair(TaskId task, const InstanceChange& planned, const InstanceChange& repair);
+  Halt refuse_repair(TaskId task, const InstanceChange& change, std::string_view why);
+  Halt wait_for_call(TaskId task, provider::Provider& provider, std::function<void()> work);
+
   Step<> run_destroy(Destroy& destroy);
   Step<> start_destroy(Destroy& destroy);
   // These two keep a delete from taking away an object that is still declared.
@@ -120,6 +140,9 @@ class ApplyWalk : public Walk {
   std::vector<TaskId> late_;                // reads of data sources in checks, which come last
   std::unique_ptr<ActionInvoker> actions_;  // null: there are none
   std::set<NodeIndex> changed_resources_;
+  ObjectsByAddress outside_changes_;
+  std::deque<InstanceChange> repairs_;
+  std::set<NodeIndex> repaired_;  // blocks whose values may no longer be the planned ones
   size_t concluded_changes_ = 0;  // creations and updates, also failed ones
 };
 

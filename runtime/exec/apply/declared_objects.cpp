@@ -72,7 +72,7 @@ Sameness DeclaredObjects::compare_with_replacement(const InstanceChange& destroy
 const InstanceChange* DeclaredObjects::add(const InstanceChange& change, const Value& object) {
   const InstanceChange* twin =
       find(change, object, [&](const InstanceChange& other, const ObjectKeys& own, const ObjectKeys& kept) {
-        return &other != &change && change.action != Action::Update && own.type == kept.type &&
+        return other.address != change.address && change.action != Action::Update && own.type == kept.type &&
                (is_second_address(own, kept) || is_second_address(kept, own));
       });
   objects_[&change] = object;

@@ -58,7 +58,7 @@ TEST_CASE("an apply with a stalled task reports it, does the rest and writes the
   ApplyResult result;
   result.state = planned.plan->prior.clone();
   const std::unique_ptr<StateWriter> writer = make_state_writer(manager, schemas, context.environment);
-  StallingApply(context, providers, diags, *planned.plan, *writer, result).apply();
+  StallingApply(context, providers, diags, *planned.plan, *writer, result).apply({});
 
   REQUIRE(diags.all().size() == 1);
   CHECK(diagnostic_id(diags.all()[0].kind) == "internal-error");

@@ -292,4 +292,8 @@ Stake stake_of_overwrite(std::string_view type, const DestroyPolicy& policy) {
       .value_or(std::ranges::count(kOverwritingTypes, type) > 0 ? Stake::Data : Stake::None);
 }
 
+bool is_safe_to_create_twice(std::string_view provider) {
+  return provider.ends_with("/hashicorp/local") || provider.ends_with("/hashicorp/time");
+}
+
 }  // namespace pravo::runtime

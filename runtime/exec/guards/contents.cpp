@@ -57,8 +57,13 @@ class ContentSearch {
     const InstanceChange* change = change_at(where);
     if (change != nullptr && is_destroy(change->action)) return;
     const NodeIndex block = declared_block(with_.graph, where.resource);
-    const bool is_inside = lies_inside(change != nullptr ? change->before : record.value.value_or(Value()),
-                                       outer.address.resource.type, outer.before);
+    // A reference to the object whose id encloses its own, as that of an Azure storage account to its resource group.
+    const bool is_child_with_data = change != nullptr &&
+                                    is_lasting(stakes_.of_type(outer.provider, where.resource.type)) &&
+                                    std::ranges::contains(change->reread.after, outer.address.to_string());
+    const bool is_inside =
+        is_child_with_data || lies_inside(change != nullptr ? change->before : record.value.value_or(Value()),
+                                          outer.address.resource.type, outer.before);
     const auto object = [&](Objection::Kind kind) {
       verdict.objections.push_back({kind, false, with_.range_of(outer), where.to_string()});
     };

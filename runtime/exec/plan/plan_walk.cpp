@@ -13,6 +13,7 @@
 #include "runtime/exec/plan/objects/deferred_destroys.h"
 #include "runtime/exec/plan/outputs.h"
 #include "runtime/exec/plan/read_planner.h"
+#include "runtime/exec/plan/rereads.h"
 #include "runtime/exec/plan/resource_planner.h"
 #include "runtime/exec/plan/secrets/secret_trace.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
@@ -239,6 +240,7 @@ void PlanWalk::finish() {
   std::erase_if(plan.server_variables, [&](const auto& entry) { return sets_server_[entry.first]; });
   if (Adoptions* adoptions = source_.adoptions()) adoptions->finish(plan);
   if (!is_interrupted()) explain_changes(parts_, plan);
+  if (goes_on()) plan_rereads(parts_, plan);
   if (goes_on() && resources_.sends_write_only()) trace_ephemeral_inputs(parts_, plan);
   if (goes_on()) report_stale_write_only(parts_, resources_.write_only_facts());
   if (resources_.sends_write_only()) plan.review.input_files = digests_.input_files();

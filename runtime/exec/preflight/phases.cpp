@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/preflight.h"
+#include "runtime/exec/core/data_types.h"
 #include "runtime/exec/core/upstream_roots.h"
 #include "runtime/exec/preflight/provider_settings.h"
 #include "runtime/mocks/object_origin.h"
@@ -23,11 +24,6 @@ bool is_turned_on(const runtime::RunContext& context) {
 }
 
 bool makes_object(runtime::Action action) { return action == runtime::Action::Create || is_replace(action); }
-
-// These overwrite a file, or keep their objects in the state alone.
-bool is_safe_to_create_twice(std::string_view provider) {
-  return provider.ends_with("/hashicorp/local") || provider.ends_with("/hashicorp/time");
-}
 
 // One warning for each reason.
 void report_unchecked(auto row, const std::vector<PreflightResult>& results, const Checker& checker,
@@ -86,7 +82,7 @@ void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex nod
   // The provider of a test's mock is not running.
   const bool makes_remote_object = makes_object(change.action) && walk_.context.doubles == nullptr &&
                                    providers_.running({index, false}).has_objects() &&
-                                   !is_safe_to_create_twice(info.provider_address);
+                                   !runtime::is_safe_to_create_twice(info.provider_address);
   if (makes_remote_object) remote_providers_.insert(change.provider);
   const TypeRules& rules = checker_->rules_of(info);
   const bool known = !unknown_providers_.contains(order.configs[index].name);
@@ -249,7 +245,7 @@ runtime::PlannedName ApplyPhase::name_of(const runtime::InstanceChange& change, 
                                          const Value& config) {
   using Kind = runtime::PlannedName::Kind;
   const ResourceInfo& info = walk_.context.order->graph.info(node);
-  if (is_safe_to_create_twice(info.provider_address)) return {};
+  if (runtime::is_safe_to_create_twice(info.provider_address)) return {};
   const TypeRules* rules = checker_ && change.after.is_compound() ? &checker_->rules_of(info) : nullptr;
   if (rules == nullptr || rules->naming() == nullptr) return {Kind::None};
   const Subject subject = subject_of(*rules, change, config);

@@ -1,6 +1,7 @@
 #include "tools/driver/approval/approved_changes.h"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 
 #include "ir/program/address_syntax.h"
@@ -98,6 +99,26 @@ Value published_import_id(const runtime::PublishedPlan& plan, const runtime::Ins
   return is_hidden ? Value::unknown() : Value::string(id);
 }
 
+// What a create or an update must give if it completes the repair of an earlier attempt.
+ApprovedChange approve_repair(const runtime::PublishedPlan& plan, const runtime::InstanceChange& kept,
+                              runtime::RegistrySchemas& schemas, const Outliner& outliner) {
+  const runtime::InstanceChange shown = plan.shown(kept);
+  const Value after = runtime::hide_alike(shown.before, shown.after).second;
+  const Schema* schema = schemas.schema(kept.provider, kept.address.resource, kept.after);
+  std::vector<std::pair<Str, Value>> arguments;
+  for (const Str& name : kept.after.keys().all()) {
+    const SchemaAttribute* attribute = schema == nullptr ? nullptr : schema->block.attribute(name.view());
+    const bool is_fixed = attribute != nullptr && !attribute->computed;
+    arguments.emplace_back(name, is_fixed ? member_of(after, name.view()) : Value::unknown());
+  }
+  return {plan.without_keys(kept.address.to_string()),
+          Action::Read,
+          {},
+          {},
+          outliner.outline(Value::object(std::move(arguments))),
+          {}};
+}
+
 class ApprovalJudge {
  public:
   ApprovalJudge(const runtime::PublishedPlan& plan, const Outliner& outliner, const EarlierAttempt& attempt)
@@ -177,6 +198,9 @@ std::vector<ApprovedChange> approve_changes(const runtime::PublishedPlan& plan, 
         outliner.add_diff(std::string(name.view()), member_of(before, name.view()), member_of(after, name.view()),
                           approved.diff);
   }
+  for (const runtime::InstanceChange& change : plan.whole().changes)
+    if (!change.reread.empty() && !change.reread.holds_data)
+      out.push_back(approve_repair(plan, change, schemas, outliner));
   return out;
 }
 
@@ -185,7 +209,14 @@ std::vector<UnapprovedChange> find_unapproved(const runtime::PublishedPlan& plan
                                               const EarlierAttempt& attempt) {
   std::multimap<std::string, const ApprovedChange*> unused;
   std::set<std::string> created;
+  std::deque<ApprovedChange> repairs;
   for (const ApprovedChange& change : approved) {
+    if (change.action == Action::Read) {
+      if (!attempt.exists) continue;
+      repairs.emplace_back(change).action = Action::Create;
+      unused.emplace(change.subject, &repairs.back());
+      continue;
+    }
     unused.emplace(change.subject, &change);
     if (creates_object(change.action)) created.insert(change.subject);
   }

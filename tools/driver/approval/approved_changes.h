@@ -11,7 +11,8 @@
 
 namespace pravo::driver {
 
-// Of an object, an output or an invocation. It holds no secret.
+// Of an object, an output or an invocation. It holds no secret. For a kept object that the apply may restore, the
+// action is Read.
 struct ApprovedChange {
   std::string subject;  // its published address, which several may share
   runtime::Action action = runtime::Action::NoOp;
