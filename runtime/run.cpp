@@ -273,7 +273,7 @@ void run_safeguards(const RunContext& context, provider::Registry& providers, co
   Diagnostics others = run_guards(finished);
   found.append(judge_hazards(plan.review.hazards, plan.policy));
   found.append(std::move(others));
-  judge_preflight_warnings(handovers, plan, found);
+  judge_preflight_warnings(handovers, context.preflight, plan, found);
   plan.review.defaulted = variables_to_record(finished);
   plan.outdated_protections = count_outdated_protections(plan, context.order->graph);
 }

@@ -18,9 +18,9 @@ struct Catalogue {
   std::string_view text;
 
   bool is_in(CataloguePart part) const {
-    return part == CataloguePart::Static
-               ? extension == ".hcl" || extension == ".values.hcl" || extension == ".limits.hcl"
-               : (part == CataloguePart::Members) == (extension == ".members.hcl");
+    if (part == CataloguePart::All || extension == ".members.hcl") return true;
+    return part == CataloguePart::Static &&
+           (extension == ".hcl" || extension == ".values.hcl" || extension == ".limits.hcl");
   }
 };
 

@@ -13,7 +13,6 @@ namespace pravo::settings {
 inline constexpr std::string_view kSettingsFileName = "pravoc.hcl";
 
 // A static check compares only names and values, so it saves the time for decoding the other files of the catalogue.
-// `All` is all that a plan needs, which `Members` is not part of.
 enum class CataloguePart : uint8_t { Static, All, Members };
 
 // `file` is the user's, if there is one. Of the catalogue only the rules for `types` are loaded.

@@ -39,8 +39,11 @@ constexpr auto kConditionRule = rule_arguments(required("condition"));
 constexpr auto kConflictRule = rule_arguments("data", "arguments", "missing", "contents", "key");
 constexpr auto kContentsRule = rule_arguments("data", "arguments", "missing", required("contents"), "emptied_by");
 constexpr ArgumentRow kManagesRule[] = {required("targets"), required("contents")};
-constexpr ArgumentRow kMemberRule[] = {required("targets"), required("contents"), {"data"},
-                                       {"arguments"},       {"missing"},          {"attribute"}};
+constexpr ArgumentRow kMemberRule[] = {required("targets"), required("contents"), {"data"}, {"arguments"},
+                                       {"missing"},         {"attribute"},        {"scope"}};
+constexpr ArgumentRow kOwnerRule[] = {
+    required("targets"),  required("contents"), required("scope"), {"import_id"}, {"when"},
+    {"keeps_on_destroy"}, {"read_id"}};
 constexpr auto kPolicyRule = rule_arguments(required("use"));
 constexpr auto kUnusedRule = rule_arguments(required("used_by"), "key");
 
@@ -68,7 +71,8 @@ constexpr RuleKindRow kRuleKinds[] = {
     {"must_be_unused", Kind::MustBeUnused, {"a `must_be_unused` block", kUnusedRule}},
     {"must_be_empty", Kind::MustBeEmpty, {"a `must_be_empty` block", kContentsRule, kEmptyBlocks}},
     {"must_be_managed", Kind::MustBeManaged, {"a `must_be_managed` block", kMemberRule, kMemberBlocks}},
-    {"manages", Kind::Manages, {"a `manages` block", kManagesRule}}};
+    {"manages", Kind::Manages, {"a `manages` block", kManagesRule}},
+    {"owns", Kind::Owns, {"an `owns` block", kOwnerRule}}};
 
 constexpr ArgumentRow kNestingArguments[] = {required("contents"), {"key"}, {"arguments"}, {"shared_with"}};
 constexpr ArgumentRow kManagedArguments[] = {required("by"), {"key"}, {"prefix"}};
@@ -238,9 +242,18 @@ void read_arguments_of_kind(BlockReader& block, const Variables& variables, Pref
     case Kind::MustBeManaged:
       read_contents(block, variables, rule);
       rule.attribute = block.text("attribute").value_or("");
+      rule.scope = block.expression("scope", variables);
       if (rule.lists_members() == rule.attribute.empty())
         block.refuse(rule.range, "`attribute` goes together with `data` or `import`");
       return;
+    case Kind::Owns:
+      rule.scope = block.expression("scope", variables);
+      rule.reads_planned = block.has("read_id");
+      rule.import_id = block.expression(rule.reads_planned ? "read_id" : "import_id", variables);
+      if (rule.reads_planned && block.has("import_id"))
+        block.refuse(rule.range, "set `import_id` or `read_id`, not both");
+      rule.keeps_on_destroy = block.flag("keeps_on_destroy", false);
+      [[fallthrough]];
     case Kind::Manages:
       rule.contents = block.expression("contents", variables);
       return;
@@ -249,7 +262,7 @@ void read_arguments_of_kind(BlockReader& block, const Variables& variables, Pref
 
 Variables variables_of(const PreflightRule& rule) {
   if (rule.checks_destroy()) return {"value", "old"};
-  if (rule.is_for_drift()) return {"value", "self"};
+  if (rule.is_about_members()) return {"value", "self"};
   if (rule.kind == Kind::MustNotExist) return {"value", "new"};
   return {"value", "new", "old", "action"};
 }

@@ -36,7 +36,9 @@ constexpr load::BlockRow kSettingsBlocks[] = {{"preflight", {}, &kPreflightBody}
                                               {"must_be_unused", kNameLabel},
                                               {"must_be_empty", kNameLabel},
                                               {"must_be_managed", kNameLabel},
-                                              {"manages", kNameLabel}};
+                                              {"manages", kNameLabel},
+                                              {"owns", kNameLabel},
+                                              {"lifecycle", kPatternLabel, &kLifecycleSettingBody}};
 constexpr load::BlockRow kCheckSettingsBlocks[] = {{"environment", kNameLabel, &kEnvironmentBody}};
 // Each has a reader of its own.
 constexpr ArgumentRow kSettingsArguments[] = {{"accept_version"},  {"dialect"},      {"exclude"},
@@ -46,6 +48,7 @@ constexpr ArgumentRow kBudgetArguments[] = {{"interval", kRequired}, {"timeout"}
 constexpr ArgumentRow kCheckSettingsArguments[] = {{"conventions"}, {"exclude"}, {"fail_on"}, {"severity"}};
 constexpr ArgumentRow kDriftArguments[] = {{"exclude"}};
 constexpr ArgumentRow kEnvironmentArguments[] = {{"var_files"}, {"workspace"}};
+constexpr ArgumentRow kLifecycleSettingArguments[] = {{"ignore_changes"}, {"prevent_destroy"}};
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
 constexpr ArgumentRow kPlanArguments[] = {{"incremental"}, {"max_age"},           {"parallelism"},  {"allow_destroy"},
                                           {"strict"},      {"ephemeral_max_age"}, {"protect_data"}, {"data_types"}};
@@ -79,6 +82,7 @@ constexpr BodySchema kBudgetBody{"a `request_budget` block", kBudgetArguments};
 constexpr BodySchema kCheckSettingsBody{"the `check` block", kCheckSettingsArguments, kCheckSettingsBlocks};
 constexpr BodySchema kDriftBody{"a `drift` block", kDriftArguments};
 constexpr BodySchema kEnvironmentBody{"an `environment` block", kEnvironmentArguments};
+constexpr BodySchema kLifecycleSettingBody{"a `lifecycle` block of the settings", kLifecycleSettingArguments};
 constexpr BodySchema kLocationBody{"a `location` block", kLocationArguments};
 constexpr BodySchema kPlanBody{"a `plan` block", kPlanArguments};
 constexpr BodySchema kPreflightBody{"a `preflight` block", kPreflightArguments};

@@ -10,6 +10,7 @@ extern const load::BodySchema kBudgetBody;
 extern const load::BodySchema kCheckSettingsBody;
 extern const load::BodySchema kDriftBody;
 extern const load::BodySchema kEnvironmentBody;
+extern const load::BodySchema kLifecycleSettingBody;
 extern const load::BodySchema kLocationBody;
 extern const load::BodySchema kPlanBody;
 extern const load::BodySchema kPreflightBody;

@@ -57,9 +57,11 @@ struct PreflightRule {
     MustAllowDestroy,
     MustBeUnused,
     MustBeEmpty,
-    // For `drift`: the `contents` of an object must be among those that some object manages.
+    // The `contents` of an object must be among those that some object manages.
     MustBeManaged,
-    Manages
+    Manages,
+    // The object declares its `contents`, and removes all other members of its `scope`.
+    Owns
   };
 
   Kind kind = Kind::MustHold;
@@ -104,8 +106,11 @@ struct PreflightRule {
 
   PolicyUse policy_use = PolicyUse::Resource;
   std::string attribute;  // what a report and an exclusion call the members that the rule lists
+  RuleExpression scope;   // the beginnings of the names of all members that an object claims; `*` is any word
+  bool keeps_on_destroy = false;
+  bool reads_planned = false;  // the type has no import, so the planned object is read, with `import_id` as its id
 
-  bool is_for_drift() const { return kind == Kind::MustBeManaged || kind == Kind::Manages; }
+  bool is_about_members() const { return kind >= Kind::MustBeManaged; }
   // Its object has no attribute with the members, so `drift` asks the provider for them.
   bool lists_members() const { return kind == Kind::MustBeManaged && (!data.empty() || !import_type.empty()); }
   bool checks_destroy() const {

@@ -92,12 +92,14 @@ const TypeRules* OfflineRules::rules_of(const ResourceInfo& info) {
 }
 
 bool OfflineRules::has_subjects() {
-  return std::ranges::any_of(program_.bodies, [&](const auto& body) {
-    return std::ranges::any_of(body->resources, [&](const ResourceInfo& info) { return rules_of(info) != nullptr; });
-  });
+  return rivals_.has_owners() || std::ranges::any_of(program_.bodies, [&](const auto& body) {
+           return std::ranges::any_of(body->resources,
+                                      [&](const ResourceInfo& info) { return rules_of(info) != nullptr; });
+         });
 }
 
 void OfflineRules::add(const runtime::EvaluatedInstance& instance) {
+  rivals_.add(instance);
   const TypeRules* rules = instance.info == nullptr ? nullptr : rules_of(*instance.info);
   if (rules == nullptr || instance.config.kind() != ValueKind::Object) return;
   for (const BoundRule& rule : rules->rules)
@@ -158,6 +160,7 @@ std::vector<Diagnostic> OfflineRules::take_findings() {
   ObjectIndex index(creates_);
   for (const Comparison& one : std::exchange(comparisons_, {})) compare(one, index);
   creates_.clear();
+  findings_.append_range(rivals_.take_findings());
   return std::exchange(findings_, {});
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "runtime/interp/evaluated_instance.h"
+#include "runtime/partial/rival_blocks.h"
 #include "runtime/preflight/findings.h"
 #include "runtime/preflight/object_index.h"
 
@@ -43,6 +44,7 @@ class OfflineRules {
   const Program& program_;
   SchemaSource& schemas_;
   RuleBook book_;
+  RivalBlocks rivals_{book_, program_};
   std::vector<runtime::InstanceChange> creates_;
   std::vector<Comparison> comparisons_;
   std::vector<Diagnostic> findings_;

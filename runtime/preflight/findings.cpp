@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/trim.h"
+#include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/preflight.h"
 #include "ir/program/language_traits.h"
 #include "ir/value/quoted.h"
@@ -131,6 +132,10 @@ Diagnostic Finding::created_before_destroy() const {
 std::string late_release_help(const InstanceAddress& taker) {
   return fmt::format("to keep the object, {}; otherwise free the name in an earlier apply",
                      traits_of(taker.resource).words.move_advice);
+}
+
+bool takes_over(const Diagnostic& finding) {
+  return finding.kind == diag::AlreadyExists.kind || finding.kind == diag::UnlistedMemberRemoved.kind;
 }
 
 std::string overwrite_note(const std::string& address) {

@@ -47,6 +47,8 @@ struct Finding {
 Diagnostic invalid_rule(const PreflightRule& rule, SourceRange range, std::string_view why);
 
 std::string late_release_help(const InstanceAddress& taker);
+// Whether it says that a create would overwrite an object, or remove its members.
+bool takes_over(const Diagnostic& finding);
 // For a create that is refused because it would take over an object.
 std::string overwrite_note(const std::string& address);
 

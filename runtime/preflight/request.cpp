@@ -69,7 +69,18 @@ Answer look_up(provider::Provider& provider, const Request& request, std::chrono
   return {Answer::Kind::Found, with_schema_marks(request.schema->block, response.state)};
 }
 
+Answer read_answer(provider::Provider& provider, const Request& request, const provider::ReadRequest& asked) {
+  const provider::StateResponse read = provider.read_resource(asked);
+  if (provider::has_errors(read.messages)) return failure_of(read.messages, request);
+  if (read.deferred || read.state.is_unknown()) return {Answer::Kind::Error};
+  if (read.state.is_null()) return {Answer::Kind::Absent};
+  if (!read.state.is_compound()) return {Answer::Kind::Error};
+  return {Answer::Kind::Found, read.state.unknown_as_null()};
+}
+
 Answer import_and_read(provider::Provider& provider, const Request& request, std::chrono::milliseconds timeout) {
+  if (!request.object.is_null())
+    return read_answer(provider, request, {request.type, request.object, {}, request.provider_meta, {}, timeout});
   const Clock::time_point deadline = Clock::now() + timeout;
   const provider::ImportResponse imported = provider.import_resource_state(
       {request.type, request.id.is_null() ? std::string_view() : request.id.as_string(), request.identity, timeout});
@@ -78,14 +89,9 @@ Answer import_and_read(provider::Provider& provider, const Request& request, std
   if (object == imported.objects.end() || object->state.is_null()) return {Answer::Kind::Absent};
   const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(deadline - Clock::now());
   if (left.count() <= 0) return {Answer::Kind::TimedOut};
-  const provider::StateResponse read =
-      provider.read_resource({request.type, object->state.unknown_as_null(), object->private_data,
-                              request.provider_meta, object->identity, left});
-  if (provider::has_errors(read.messages)) return failure_of(read.messages, request);
-  if (read.deferred || read.state.is_unknown()) return {Answer::Kind::Error};
-  if (read.state.is_null()) return {Answer::Kind::Absent};
-  if (!read.state.is_compound()) return {Answer::Kind::Error};
-  return {Answer::Kind::Found, read.state.unknown_as_null()};
+  return read_answer(provider, request,
+                     {request.type, object->state.unknown_as_null(), object->private_data, request.provider_meta,
+                      object->identity, left});
 }
 
 Answer ask_once(provider::Provider& provider, const Request& request, std::chrono::milliseconds timeout) {
@@ -142,7 +148,7 @@ bool differs_from_decoys(provider::Provider& provider, const Request& request, c
 }  // namespace
 
 std::string Request::key() const {
-  const Value all = Value::tuple({id, identity, arguments, listing}).without_deep_marks();
+  const Value all = Value::tuple({id, identity, arguments, listing, object}).without_deep_marks();
   return type + encode_typed_json(all, all.type()) + (decoys.empty() ? "" : decoys.front().key());
 }
 

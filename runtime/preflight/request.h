@@ -28,6 +28,7 @@ struct Request {
   Value listing{};        // arguments of a second read of the data source, which lists the names that nest; null: none
   std::string taken{};    // as in the rule
   bool is_probe = false;  // no rule asks for it
+  Value object{};         // to read in place of an import; null: none
 
   // The same for equal requests.
   std::string key() const;

@@ -111,13 +111,18 @@ TypeRules RuleBook::bind(const ProviderSchema* provider, std::string_view type) 
     out.location = &location->second;
   for (const PreflightRule& rule : settings_.rules)
     for (const RuleTarget& target : rule.targets) {
-      if (target.type != type || (rule.is_for_drift() && !rule.lists_members())) continue;
+      if (target.type != type) continue;
       BoundRule bound{&rule, &target};
       if (provider != nullptr) {
         bound.data = provider->data_sources.find(rule.data);
         if (!target_type(out.schema->block, target) || (bound.data == nullptr && !rule.data.empty())) continue;
         bound.imported = provider->resources.find(rule.import_type);
         if (bound.imported == nullptr && !rule.import_type.empty()) continue;
+      }
+      if (rule.is_about_members() && !rule.lists_members()) {
+        bound.imported = out.schema;
+        out.member_rules.push_back(bound);
+        if (!rule.import_id) continue;
       }
       if (derived.name != nullptr && derived.settings.empty() && rule.data.empty() && !rule.import_id)
         bound.identity = identity;

@@ -32,6 +32,7 @@ struct TypeRules {
   std::string late_errors{};               // as in PreflightSettings
   std::vector<BoundRule> destroy_rules{};  // these two are not in `rules`
   std::vector<BoundRule> listing_rules{};
+  std::vector<BoundRule> member_rules{};  // that need no request; those with an `import_id` are in `rules` too
   // What the identity schema suggests as the object's name. An identity only says how to import an object: two objects
   // may share one, and a second create may succeed. So a hint may order an apply or guide a look-up, and proves
   // nothing.

@@ -37,10 +37,12 @@ void collect_targets(const Value& value, std::span<const std::string> rest, Mark
   }
 }
 
-// Without a schema, these are the arguments that a rule may read although the configuration leaves them out.
+}  // namespace
+
 std::vector<std::pair<Str, Value>> unset_arguments(const PreflightRule& rule) {
   std::vector<std::pair<Str, Value>> out;
-  for (const RuleExpression* expression : {&rule.when, &rule.import_id, &rule.arguments, &rule.key}) {
+  for (const RuleExpression* expression :
+       {&rule.when, &rule.import_id, &rule.arguments, &rule.key, &rule.contents, &rule.scope}) {
     if (!*expression) continue;
     const ModuleBody& body = expression->program->body(ModuleId(0));
     for (uint32_t i = 0; i < body.insts.size(); ++i)
@@ -49,8 +51,6 @@ std::vector<std::pair<Str, Value>> unset_arguments(const PreflightRule& rule) {
   }
   return out;
 }
-
-}  // namespace
 
 Value Subject::location() const {
   const Value* value = rules->location == nullptr ? nullptr : planned.find(rules->location->argument);
@@ -160,6 +160,7 @@ Value Scope::typed(const RuleExpression& expression, const Type& type) {
 
 std::vector<std::string> Scope::strings(const RuleExpression& expression) {
   const Value list = typed(expression, Type::list(Type::string()));
+  has_given_marks_ |= any(list.deep_marks());
   std::vector<std::string> out;
   if (!list.is_compound()) return out;
   for (const Value& element : list.elements())

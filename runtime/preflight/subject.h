@@ -31,6 +31,8 @@ struct Subject {
 Subject subject_of(const TypeRules& rules, const runtime::InstanceChange& change, const Value& config);
 // The object that a change destroys.
 Subject destroyed_subject(const TypeRules& rules, const runtime::InstanceChange& change);
+// Without a schema, these are the arguments that a rule may read although the configuration leaves them out.
+std::vector<std::pair<Str, Value>> unset_arguments(const PreflightRule& rule);
 // For a check without a plan. `config` is as it is written, and what `rule` reads beyond it is null.
 Subject configured_subject(const TypeRules& rules, const PreflightRule& rule, const Value& config);
 
@@ -55,6 +57,7 @@ class Scope {
   Scope(const Subject& subject, Value value) : subject_(subject), value_(std::move(value)) {}
 
   void set_found(Value found) { found_ = std::move(found); }
+  const Value& found() const { return found_; }
 
   // All of these give null after a failure. Their results are of the named type, but may be unknown.
   Value boolean(const RuleExpression& expression) { return typed(expression, Type::boolean()); }
@@ -66,6 +69,7 @@ class Scope {
   Value located(const Value& id);
   // The known elements of a list of strings, which may be secrets.
   std::vector<std::string> strings(const RuleExpression& expression);
+  bool has_given_marks() const { return has_given_marks_; }
 
   bool failed() const { return failed_at_ != nullptr; }
   SourceRange failed_at() const { return failed_at_->range; }
@@ -82,6 +86,7 @@ class Scope {
   Value found_;
   const RuleExpression* failed_at_ = nullptr;
   std::string failure_;
+  bool has_given_marks_ = false;
 };
 
 }  // namespace pravo::preflight

@@ -55,7 +55,8 @@ void try_expressions(const BoundRule& rule, const Schema& schema, const Type& ty
   if (rule.imported != nullptr) scope.set_found(unknown_attributes(rule.imported->block));
   for (const RuleExpression* expression : {&rule->when, &rule->condition, &rule->exists})
     if (*expression) scope.boolean(*expression);
-  if (rule->contents) scope.strings(rule->contents);
+  for (const RuleExpression* expression : {&rule->contents, &rule->scope})
+    if (*expression) scope.strings(*expression);
   if (scope.failed()) diags.add(invalid_rule(*rule.rule, scope.failed_at(), scope.failure()));
 }
 

@@ -1,10 +1,11 @@
-# The rules, routes and policies that an object of hashicorp/aws lists, although other resources manage them.
-# tests/e2e/run/aws/run_drift_members.py tries them with and without those resources.
+# The rules, routes and policies of hashicorp/aws: which objects list them, and which resources declare or own them.
+# tests/e2e/run/aws/run_drift_members.py and tests/e2e/run/parts try them on moto.
 
 # Security groups. AWS merges the rules of one port range, so there is one member for each peer.
 
 must_be_managed "security-group-ingress" {
   targets = ["aws_security_group.ingress"]
+  scope   = ["${self.id} ingress"]
   contents = [
     for peer in compact(flatten([
       value.cidr_blocks[*], value.ipv6_cidr_blocks[*], value.prefix_list_ids[*],
@@ -15,6 +16,7 @@ must_be_managed "security-group-ingress" {
 
 must_be_managed "security-group-egress" {
   targets = ["aws_security_group.egress"]
+  scope   = ["${self.id} egress"]
   contents = [
     for peer in compact(flatten([
       value.cidr_blocks[*], value.ipv6_cidr_blocks[*], value.prefix_list_ids[*],
@@ -63,11 +65,13 @@ manages "security-group-egress-rule" {
 
 must_be_managed "network-acl-ingress" {
   targets  = ["aws_network_acl.ingress.rule_no"]
+  scope    = ["${self.id} ingress"]
   contents = ["${self.id} ingress ${value}"]
 }
 
 must_be_managed "network-acl-egress" {
   targets  = ["aws_network_acl.egress.rule_no"]
+  scope    = ["${self.id} egress"]
   contents = ["${self.id} egress ${value}"]
 }
 
@@ -78,6 +82,7 @@ manages "network-acl-rule" {
 
 must_be_managed "table-routes" {
   targets  = ["aws_default_route_table.route", "aws_route_table.route"]
+  scope    = ["${self.id} route"]
   contents = ["${self.id} route ${coalesce(value.cidr_block, value.ipv6_cidr_block, value.destination_prefix_list_id)}"]
 }
 
@@ -94,11 +99,12 @@ manages "table-route" {
 
 must_be_managed "role-attachments" {
   targets  = ["aws_iam_role.managed_policy_arns"]
+  scope    = ["role ${self.name} attached", "role ${self.id} attached"]
   contents = ["role ${self.name} attached ${value}"]
 }
 
 manages "role-attachment" {
-  targets  = ["aws_iam_policy_attachment.roles", "aws_iam_role_policy_attachment.role"]
+  targets  = ["aws_iam_role_policy_attachment.role"]
   contents = ["role ${value} attached ${self.policy_arn}"]
 }
 
@@ -109,6 +115,7 @@ manages "all-role-attachments" {
 
 must_be_managed "role-inline-policies" {
   targets  = ["aws_iam_role.inline_policy.name"]
+  scope    = ["role ${self.name} inline", "role ${self.id} inline"]
   contents = ["role ${self.name} inline ${value}"]
 }
 
@@ -145,9 +152,11 @@ must_be_managed "group-users" {
   contents  = [for user in found.users : "group ${value} user ${user.user_name}"]
 }
 
-manages "group-membership" {
-  targets  = ["aws_iam_group_membership.users"]
-  contents = ["group ${self.group} user ${value}"]
+owns "group-membership" {
+  targets  = ["aws_iam_group_membership.group"]
+  scope    = ["group ${value} user"]
+  contents = [for name in self.users[*] : "group ${value} user ${name}"]
+  read_id  = self.name
 }
 
 manages "user-membership" {
@@ -166,7 +175,7 @@ must_be_managed "user-attachments" {
 }
 
 manages "user-attachment" {
-  targets  = ["aws_iam_policy_attachment.users", "aws_iam_user_policy_attachment.user"]
+  targets  = ["aws_iam_user_policy_attachment.user"]
   contents = ["user ${value} attached ${self.policy_arn}"]
 }
 
@@ -206,7 +215,7 @@ must_be_managed "group-attachments" {
 }
 
 manages "group-attachment" {
-  targets  = ["aws_iam_policy_attachment.groups", "aws_iam_group_policy_attachment.group"]
+  targets  = ["aws_iam_group_policy_attachment.group"]
   contents = ["group ${value} attached ${self.policy_arn}"]
 }
 
@@ -233,6 +242,83 @@ manages "group-inline-policy" {
 manages "all-group-inline-policies" {
   targets  = ["aws_iam_group_policies_exclusive.group_name"]
   contents = ["group ${value} inline"]
+}
+
+# Owners. The create of an `aws_iam_policy_attachment` only adds, but its next update detaches the policy from all others.
+
+owns "policy-attachment" {
+  targets = ["aws_iam_policy_attachment.policy_arn"]
+  scope   = ["* * attached ${value}"]
+  contents = concat(
+    [for name in self.roles[*] : "role ${name} attached ${value}"],
+    [for name in self.users[*] : "user ${name} attached ${value}"],
+    [for name in self.groups[*] : "group ${name} attached ${value}"],
+  )
+  read_id = self.name
+}
+
+owns "exclusive-role-attachments" {
+  targets          = ["aws_iam_role_policy_attachments_exclusive.role_name"]
+  scope            = ["role ${value} attached"]
+  contents         = [for one in self.policy_arns[*] : "role ${value} attached ${one}"]
+  import_id        = value
+  keeps_on_destroy = true
+}
+
+owns "exclusive-role-inline-policies" {
+  targets          = ["aws_iam_role_policies_exclusive.role_name"]
+  scope            = ["role ${value} inline"]
+  contents         = [for one in self.policy_names[*] : "role ${value} inline ${one}"]
+  import_id        = value
+  keeps_on_destroy = true
+}
+
+owns "exclusive-user-attachments" {
+  targets          = ["aws_iam_user_policy_attachments_exclusive.user_name"]
+  scope            = ["user ${value} attached"]
+  contents         = [for one in self.policy_arns[*] : "user ${value} attached ${one}"]
+  import_id        = value
+  keeps_on_destroy = true
+}
+
+owns "exclusive-user-inline-policies" {
+  targets          = ["aws_iam_user_policies_exclusive.user_name"]
+  scope            = ["user ${value} inline"]
+  contents         = [for one in self.policy_names[*] : "user ${value} inline ${one}"]
+  import_id        = value
+  keeps_on_destroy = true
+}
+
+owns "exclusive-group-attachments" {
+  targets          = ["aws_iam_group_policy_attachments_exclusive.group_name"]
+  scope            = ["group ${value} attached"]
+  contents         = [for one in self.policy_arns[*] : "group ${value} attached ${one}"]
+  import_id        = value
+  keeps_on_destroy = true
+}
+
+owns "exclusive-group-inline-policies" {
+  targets          = ["aws_iam_group_policies_exclusive.group_name"]
+  scope            = ["group ${value} inline"]
+  contents         = [for one in self.policy_names[*] : "group ${value} inline ${one}"]
+  import_id        = value
+  keeps_on_destroy = true
+}
+
+# A bucket has one configuration for all of its notifications.
+owns "bucket-notifications" {
+  targets = ["aws_s3_bucket_notification.bucket"]
+  scope   = ["bucket ${value} notifies"]
+  contents = flatten([
+    self.eventbridge == true ? ["bucket ${value} notifies EventBridge"] : [],
+    [for one in concat(self.lambda_function[*], self.queue[*], self.topic[*]) : [
+      for event in one.events[*] : join(" ", [
+        "bucket ${value} notifies", coalesce(one.lambda_function_arn, one.queue_arn, one.topic_arn), event,
+        "${join("", one.filter_prefix[*])}*${join("", one.filter_suffix[*])}",
+      ])
+    ]],
+  ])
+  import_id = value
 }
 
 # Policies of resources. Some types start with a default policy, so another document is another member.

@@ -6,6 +6,7 @@
 #include "runtime/exec/guards/lost_addresses.h"
 #include "runtime/exec/guards/protection.h"
 #include "runtime/exec/guards/recompressed_values.h"
+#include "runtime/exec/guards/removed_members.h"
 #include "runtime/exec/guards/stalls.h"
 #include "runtime/exec/guards/verdict_text.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
@@ -30,7 +31,9 @@ std::vector<Hazard> find_hazards(const FinishedPlan& with) {
   std::vector<Hazard> out;
   add_objections(with, verdicts, out);
   add_losses(with, verdicts, out);
-  if (!with.of_walk.has_errors()) add_renamed_imports(with, out);
+  if (with.of_walk.has_errors()) return out;
+  add_renamed_imports(with, out);
+  add_removed_members(with, out);
   return out;
 }
 

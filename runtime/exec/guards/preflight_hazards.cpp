@@ -46,12 +46,13 @@ std::set<std::string> renamed_creates(std::span<const NameHandover> handovers, c
 
 }  // namespace
 
-void judge_preflight_warnings(std::span<const NameHandover> handovers, Plan& plan, Diagnostics& diags) {
+void judge_preflight_warnings(std::span<const NameHandover> handovers, const PreflightSettings* rules, Plan& plan,
+                              Diagnostics& diags) {
   if (plan.preflight.mode != PreflightMode::Error) return;
   const std::set<std::string> renamed = renamed_creates(handovers, plan);
   std::map<std::pair<std::string, std::string>, const Diagnostic*> takeovers;  // by address and rule
   for (const Diagnostic& d : diags.all())
-    if (d.kind == diag::AlreadyExists.kind) takeovers.emplace(std::pair(d.address, d.subject), &d);
+    if (preflight::takes_over(d)) takeovers.emplace(std::pair(d.address, d.subject), &d);
   std::map<std::pair<std::string, std::string>, std::optional<Diagnostic>> failed;  // likewise, with another wording
   for (PreflightResult& result : plan.preflight.checks) {
     const bool waits = result.status == PreflightStatus::Waiting;
@@ -61,10 +62,14 @@ void judge_preflight_warnings(std::span<const NameHandover> handovers, Plan& pla
     const auto change = hazard.object
                             ? std::ranges::lower_bound(plan.changes, *hazard.object, {}, &InstanceChange::address)
                             : plan.changes.end();
+    const bool owns = std::ranges::any_of(rules->rules, [&](const PreflightRule& rule) {
+      return rule.kind == PreflightRule::Kind::Owns && rule.name == result.rule;
+    });
     const bool is_create =
-        change != plan.changes.end() && change->address == hazard.object && change->action == Action::Create;
+        change != plan.changes.end() && change->address == hazard.object && (owns || change->action == Action::Create);
     const auto takeover = is_create ? takeovers.find({result.address, result.rule}) : takeovers.end();
-    const Stake stake = is_create && !renamed.contains(result.address)
+    const Stake stake = owns ? Stake::Data
+                        : is_create && !renamed.contains(result.address)
                             ? stake_of_overwrite(change->address.resource.type, plan.policy)
                             : Stake::None;
     if (waits) {
@@ -74,7 +79,7 @@ void judge_preflight_warnings(std::span<const NameHandover> handovers, Plan& pla
       continue;
     }
     if (takeover != takeovers.end()) {
-      if (takes_over_own_setting(plan, *change)) continue;
+      if (!owns && takes_over_own_setting(plan, *change)) continue;
       hazard = hazard_of(change->address, stake, *takeover->second, "");
     }
     if (decide(hazard, plan.policy) != Hazard::Decision::Refuse) continue;

@@ -6,6 +6,7 @@
 namespace pravo::runtime {
 
 // A check that the apply repeats, or that could not be made, stays a warning. So does an intended takeover.
-void judge_preflight_warnings(std::span<const NameHandover> handovers, Plan& plan, Diagnostics& diags);
+void judge_preflight_warnings(std::span<const NameHandover> handovers, const PreflightSettings* rules, Plan& plan,
+                              Diagnostics& diags);
 
 }  // namespace pravo::runtime

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "ir/diagnostics/guards.h"
-#include "ir/diagnostics/preflight.h"
 #include "runtime/plan/object_parts.h"
+#include "runtime/preflight/findings.h"
 
 namespace pravo::runtime {
 
@@ -35,9 +35,10 @@ void report_unused_allowances(const FinishedPlan& with, Diagnostics& diags) {
   // Another round may have the destroy.
   if (with.options.allows_deferral || with.plan.is_limited() || with.plan.mode == PlanMode::RefreshOnly) return;
   const auto overwrites = [&](const InstanceChange& change) {
-    return std::ranges::any_of(with.of_walk.all(), [&](const Diagnostic& d) {
-      return d.kind == diag::AlreadyExists.kind && d.address == change.address.to_string();
-    });
+    return std::ranges::contains(with.plan.review.hazards, change.address, &Hazard::object) ||
+           std::ranges::any_of(with.of_walk.all(), [&](const Diagnostic& d) {
+             return preflight::takes_over(d) && d.address == change.address.to_string();
+           });
   };
   for (const TargetAddress& allowed : with.plan.policy.allowed)
     if (std::ranges::none_of(with.plan.changes, [&](const InstanceChange& change) {

@@ -93,6 +93,8 @@ void Checker::check_value(const Case& c) {
       return check_unused(c);
     case Kind::MustBeEmpty:
       return check_empty(c);
+    case Kind::Owns:
+      return check_members(c);
     case Kind::MustNotExist:
     case Kind::MustBeManaged:
     case Kind::Manages:
@@ -153,11 +155,17 @@ void Checker::read_import(const Case& c, Scope& scope, const OnRead& done) {
   if (rules.location != nullptr && is_configurable(c.rule.imported->block, rules.location->argument))
     id = scope.located(id);
   if (!is_usable(c, scope, id) || id.is_null()) return;
+  const auto with_id = [&](std::span<const PathStep> path, const Value& part) {
+    return path.size() == 1 && path[0].name.view() == "id" ? id : part;
+  };
   ask_for_object(c,
-                 {.type = c.rule->import_type,
+                 {.type = c.rule->import_type.empty() ? c.rule.target->type : c.rule->import_type,
                   .schema = c.rule.imported,
                   .id = id.without_deep_marks(),
-                  .late_errors = rules.late_errors},
+                  .late_errors = rules.late_errors,
+                  .object = c.rule->reads_planned
+                                ? c.inspection.change->after.unknown_as_null().transform(with_id).without_deep_marks()
+                                : Value()},
                  done);
 }
 
@@ -249,7 +257,7 @@ void Checker::report(const Case& c, Diagnostic d, bool may_change) const {
   // A rule says what a create does with a name that is taken; a rename may do something else.
   if (c.rule->kind == Kind::MustNotExist && (c.inspection.change->action == Action::Update || c.inspection.overwrites))
     d.severity = Severity::Warning;
-  const bool is_guarded = applying_ && d.kind == diag::AlreadyExists.kind &&
+  const bool is_guarded = applying_ && takes_over(d) &&
                           walk_.plan.review.guarded_creates.contains(c.inspection.change->address.to_string());
   const bool is_test = walk_.context.test != nullptr;
   if (is_guarded) d.severity = Severity::Error;

@@ -15,6 +15,7 @@
 #include "runtime/exec/preflight/request_queue.h"
 #include "runtime/exec/providers/provider_metas.h"
 #include "runtime/preflight/findings.h"
+#include "runtime/preflight/members.h"
 #include "runtime/preflight/proof.h"
 
 namespace pravo::preflight {
@@ -113,6 +114,10 @@ class Checker {
   void check_conflicts(const Case& c);
   void check_within(const Case& c);
 
+  // check_members.cpp
+  void check_members(const Case& c);
+  void judge_members(const Case& c, std::vector<Member> found);
+
   // check_earlier_roots.cpp
   bool awaits_earlier_root(const Case& c) const;
   // check_destroys.cpp
@@ -156,6 +161,7 @@ class Checker {
   RelatedObjects related_;
   RelatedObjects::Changes earlier_;
   RequestQueue requests_;
+  std::optional<DeclaredMembers> declared_;  // once a create has found members
   std::map<std::tuple<passes::ConfigIndex, std::string, std::string>, Claimant> claimed_;
   std::set<const PreflightRule*> invalid_;
   bool has_asked_for_reason_ = false;

@@ -5,6 +5,7 @@
 
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/runtime.h"
 #include "passes/analysis/secret_marker.h"
 #include "passes/unknowns/unknown_values.h"
@@ -120,7 +121,8 @@ class ValueCheck {
   }
 
   void take(const PartialEvaluation::Outcome& outcome, const ValueSet* values) {
-    for (const Diagnostic& d : offline_->take_findings()) findings_.add(diag::ApplyWouldFail.kind, d, values);
+    for (const Diagnostic& d : offline_->take_findings())
+      findings_.add(d.kind == diag::RivalBlocks.kind ? d.kind : diag::ApplyWouldFail.kind, d, values);
     if (is_only_for_rules()) return;
     complete_ = complete_ && outcome.complete;
     for (const Diagnostic& d : outcome.failures.all()) findings_.add(diag::PlanWouldFail.kind, d, values);

@@ -42,6 +42,7 @@ void ValueFindings::Entry::withhold() {
   if (is_quirk(kind)) return;  // it quotes no value
   failure.message = kind == diag::SameUniqueName.kind      ? "another instance has the same unique name"
                     : kind == diag::ApplyWouldFail.kind    ? "a pre-flight rule refuses this value"
+                    : kind == diag::RivalBlocks.kind       ? "another block removes a member that this one adds"
                     : kind == diag::ProviderRejects.kind   ? "the provider rejects a value"
                     : kind == diag::MisspeltAttribute.kind ? "an attribute of this value is misspelt"
                                                            : "the evaluation fails";

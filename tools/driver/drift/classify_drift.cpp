@@ -75,8 +75,8 @@ class DriftJudge {
   std::map<std::string, std::vector<Member>> unmanaged_members(const DriftedObject& object) const {
     const runtime::InstanceChange& change = *object.planned;
     std::map<std::string, std::vector<Member>> out;
-    for (Member& member :
-         context_.rules.gained(change.address.resource.type, object.recorded(), change.before, object.stored))
+    for (Member& member : context_.rules.gained(PreflightRule::Kind::MustBeManaged, change.address.resource.type,
+                                                object.recorded(), change.before, object.stored))
       if (!context_.managed.covers(member) && !is_excluded(change, member.attribute) &&
           !is_ignored(change, member.attribute) && !is_set(change, member.attribute, /*counts_empty=*/false))
         out[member.attribute].push_back(std::move(member));
@@ -213,6 +213,10 @@ ClassifiedDrift classify_drift(const runtime::Plan& plan, const runtime::Order& 
       if (name.empty() ? judge.is_missed(*object.planned, object.planned->after)
                        : !judge.is_excluded(*object.planned, name))
         add_drift_row(out.drift, stored_drift_row(plan, object.planned->address, name));
+  for (const runtime::InstanceChange& change : plan.changes)
+    for (const runtime::HiddenDifference& one : change.hidden_differences)
+      add_drift_row(out.others, drift_row(plan, change.address, one.argument, "  # " + one.text()),
+                    /*adds_lines=*/true);
   return out;
 }
 

@@ -7,16 +7,10 @@
 #include "frontend/files/files.h"
 #include "frontend/settings/preflight_settings.h"
 #include "runtime/plan/secret_flow.h"
-#include "runtime/preflight/subject.h"
-#include "runtime/support/digest.h"
 
 namespace pravo::driver {
 
 namespace {
-
-Value value_of_object(const runtime::InstanceObject& object) {
-  return object.value ? *object.value : runtime::json_document(object.attributes_json);
-}
 
 // An attachment has no ARN, so it is taken to be in the accounts of its provider's other objects.
 std::set<std::string> accounts_of_provider(const runtime::State& state, const std::string& provider) {
@@ -24,7 +18,7 @@ std::set<std::string> accounts_of_provider(const runtime::State& state, const st
   state.for_each([&](const runtime::StateResource& resource) {
     for (const runtime::StateInstance& instance : resource.instances)
       if (resource.provider == provider && instance.current)
-        out.insert(account_of_object(value_of_object(*instance.current)));
+        out.insert(account_of_object(preflight::value_of_record(*instance.current)));
   });
   out.erase("");
   return out.empty() ? std::set<std::string>{""} : out;
@@ -40,23 +34,16 @@ std::string account_of_object(const Value& object) {
   return fields.size() == 6 && fields[4] != "aws" ? fields[4].str() : "";
 }
 
-std::string Member::digest() const {
-  constexpr size_t kDigits = 16;
-  return runtime::sha256_hex(name).substr(0, kDigits);
-}
-
 void ManagedMembers::add(const ManagedMembers& other) {
   for (const auto& [name, where] : other.accounts) accounts[name].insert(where.begin(), where.end());
 }
 
 bool ManagedMembers::covers(const Member& member) const {
-  for (std::string_view start = member.name;; start = start.substr(0, start.rfind(' '))) {
-    if (const auto found = accounts.find(start);
-        found != accounts.end() &&
-        (member.account.empty() || found->second.contains("") || found->second.contains(member.account)))
-      return true;
-    if (start.find(' ') == std::string_view::npos) return false;
-  }
+  return std::ranges::any_of(preflight::covering_names(member.name), [&](std::string_view name) {
+    const auto found = accounts.find(name);
+    return found != accounts.end() &&
+           (member.account.empty() || found->second.contains("") || found->second.contains(member.account));
+  });
 }
 
 MemberRules::MemberRules(const std::string& directory, const runtime::State& state) {
@@ -79,31 +66,9 @@ std::string MemberRules::error() const {
   return {};
 }
 
-std::vector<Member> MemberRules::evaluate(PreflightRule::Kind kind, const std::string& type,
-                                          llvm::function_ref<Value()> object) const {
-  std::vector<Member> out;
-  for (const PreflightRule& rule : settings_.rules)
-    for (const RuleTarget& target : rule.targets) {
-      if (rule.kind != kind || target.type != type || rule.lists_members()) continue;
-      const preflight::Subject subject{nullptr, object()};
-      for (const preflight::TargetValue& one : preflight::target_values(subject.planned, target)) {
-        preflight::Scope scope(subject, one.value);
-        for (std::string& name : scope.strings(rule.contents)) out.push_back({target.path[0], std::move(name)});
-        // An element that the rule cannot name must not pass for managed.
-        if (scope.failed() && kind == PreflightRule::Kind::MustBeManaged)
-          out.push_back({target.path[0], std::to_string(one.value.hash())});
-      }
-    }
-  return out;
-}
-
-std::vector<Member> MemberRules::gained(const std::string& type, const Value& recorded, const Value& found,
-                                        const runtime::StoredDrift& stored) const {
-  std::set<std::string> known;
-  for (const Member& member : evaluate(PreflightRule::Kind::MustBeManaged, type, [&] { return recorded; }))
-    if (!stored.members.contains(member.digest())) known.insert(member.name);
-  std::vector<Member> out = evaluate(PreflightRule::Kind::MustBeManaged, type, [&] { return found; });
-  std::erase_if(out, [&](const Member& member) { return known.contains(member.name); });
+std::vector<Member> MemberRules::gained(PreflightRule::Kind kind, const std::string& type, const Value& recorded,
+                                        const Value& found, const runtime::StoredDrift& stored) const {
+  std::vector<Member> out = gained_members(book_.of(nullptr, type), kind, recorded, found, stored);
   for (Member& member : out) member.account = account_of_object(found);
   return out;
 }
@@ -114,12 +79,14 @@ ManagedMembers MemberRules::managed_in(const runtime::State& state) const {
   state.for_each([&](const runtime::StateResource& resource) {
     for (const runtime::StateInstance& instance : resource.instances) {
       if (resource.address.mode != ResourceMode::Managed || !instance.current) continue;
-      const auto value = [&] { return value_of_object(*instance.current); };
-      for (const Member& member : evaluate(PreflightRule::Kind::Manages, resource.address.type, value)) {
-        std::set<std::string>& accounts = by_provider[resource.provider];
-        if (accounts.empty()) accounts = accounts_of_provider(state, resource.provider);
-        out.accounts[member.name].insert(accounts.begin(), accounts.end());
-      }
+      for (const preflight::BoundRule& rule : book_.of(nullptr, resource.address.type).member_rules)
+        for (const Member& member : rule->kind == PreflightRule::Kind::MustBeManaged
+                                        ? std::vector<Member>()
+                                        : members_of(rule, preflight::value_of_record(*instance.current))) {
+          std::set<std::string>& accounts = by_provider[resource.provider];
+          if (accounts.empty()) accounts = accounts_of_provider(state, resource.provider);
+          out.accounts[member.name].insert(accounts.begin(), accounts.end());
+        }
     }
   });
   return out;

@@ -9,19 +9,12 @@
 #include "ir/base/names.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/program/preflight_rules.h"
-#include "runtime/plan/change.h"
+#include "runtime/preflight/members.h"
 #include "runtime/state/state.h"
 
 namespace pravo::driver {
 
-struct Member {
-  std::string attribute;
-  std::string name;       // must not be shown
-  std::string account{};  // of its object; empty if that is not known
-
-  // For StoredDrift.
-  std::string digest() const;
-};
+using preflight::Member;
 
 // From its ARN. Empty for other clouds, and for a bucket, whose name is global.
 std::string account_of_object(const Value& object);
@@ -41,8 +34,8 @@ class MemberRules {
   MemberRules(const std::string& directory, const runtime::State& state);
 
   // The members of `found` that `recorded` lacks, or that an apply has stored as drift.
-  std::vector<Member> gained(const std::string& type, const Value& recorded, const Value& found,
-                             const runtime::StoredDrift& stored) const;
+  std::vector<Member> gained(PreflightRule::Kind kind, const std::string& type, const Value& recorded,
+                             const Value& found, const runtime::StoredDrift& stored) const;
   ManagedMembers managed_in(const runtime::State& state) const;
   // For a plan that lists members.
   const PreflightSettings& settings() const { return settings_; }
@@ -51,13 +44,11 @@ class MemberRules {
   std::string error() const;
 
  private:
-  std::vector<Member> evaluate(PreflightRule::Kind kind, const std::string& type,
-                               llvm::function_ref<Value()> object) const;
-
   SourceManager sources_;
   Names names_;
   Diagnostics diags_;
   PreflightSettings settings_;
+  mutable preflight::RuleBook book_{settings_};
 };
 
 }  // namespace pravo::driver

@@ -431,7 +431,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   if (!complete_policy(options)) return {};
   options.dropped_tag = tags_.dropped;
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
-  if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
+  add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
   runtime::PlanResult result = make_plan(options, std::move(prior));
   if (result.plan) {
     if (compilation_->is_specification())
@@ -574,7 +574,7 @@ runtime::ApplyRecords Run::records_for(const runtime::Plan& plan) const {
   return {keeps_deployment ? last : runtime::DeploymentRecord{settings_.deployment, false, deployment_key_},
           purpose_.operation == RunOperation::Recover || purpose_.operation == RunOperation::Import
               ? plan.prior.applies.drift
-              : drift_to_record(plan, host_.environment.resolve(settings_.directory))};
+              : drift_to_record(plan, context_->order->graph, host_.environment.resolve(settings_.directory))};
 }
 
 runtime::ApplyResult Run::apply(const runtime::Plan& plan) {

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "runtime/exec/core/declared_block.h"
 #include "runtime/plan/equivalence.h"
 #include "tools/driver/run/member_rules.h"
 
@@ -39,7 +40,8 @@ std::vector<DriftedObject> drifted_objects(const runtime::Plan& plan) {
   return out;
 }
 
-runtime::DriftRecord drift_to_record(const runtime::Plan& plan, const std::string& directory) {
+runtime::DriftRecord drift_to_record(const runtime::Plan& plan, const passes::DependencyGraph& graph,
+                                     const std::string& directory) {
   runtime::DriftRecord out = plan.partial() ? plan.prior.applies.drift : runtime::DriftRecord();
   // A refresh accepts the drift of the objects that it is for.
   if (plan.mode != runtime::PlanMode::Normal) {
@@ -63,9 +65,15 @@ runtime::DriftRecord drift_to_record(const runtime::Plan& plan, const std::strin
     for (size_t i = 0; found.is_compound() && i < found.length(); ++i)
       if (runtime::overwrites_drift(object.recorded().element(i), found.element(i), change.after.element(i)))
         entry.attributes.emplace(found.key(i).view());
-    for (const Member& member :
-         rules.gained(change.address.resource.type, object.recorded(), change.before, object.stored))
+    const auto gained = [&](PreflightRule::Kind kind) {
+      return rules.gained(kind, change.address.resource.type, object.recorded(), change.before, object.stored);
+    };
+    for (const Member& member : gained(PreflightRule::Kind::MustBeManaged))
       if (!managed.covers(member)) entry.members.insert(member.digest());
+    // An owner that ignores changes keeps other people's members in its record, and its destroy would remove them.
+    if (const passes::NodeIndex block = runtime::declared_block(graph, change.address.resource);
+        block != passes::kNoNode && (graph.info(block).ignore_all_changes || !graph.info(block).ignore_changes.empty()))
+      for (const Member& member : gained(PreflightRule::Kind::Owns)) entry.members.insert(member.digest());
   }
   return out;
 }

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "passes/order/dependencies.h"
 #include "runtime/plan/plan.h"
 
 namespace pravo::driver {
@@ -25,6 +26,7 @@ inline bool is_local_file(const runtime::InstanceChange& change) {
 // Only those that stay configured.
 std::vector<DriftedObject> drifted_objects(const runtime::Plan& plan);
 // What the apply of this plan starts with. `directory` is that of the root.
-runtime::DriftRecord drift_to_record(const runtime::Plan& plan, const std::string& directory);
+runtime::DriftRecord drift_to_record(const runtime::Plan& plan, const passes::DependencyGraph& graph,
+                                     const std::string& directory);
 
 }  // namespace pravo::driver

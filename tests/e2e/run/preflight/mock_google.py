@@ -26,6 +26,7 @@ ENDPOINTS = {
     "kms": "cloudkms/v1",
     "logging": "logging/v2",
     "pubsub": "pubsub/v1",
+    "resource_manager": "cloudresourcemanager/v1",
     "secret_manager": "secretmanager/v1",
     "sql": "sqladmin/sql/v1beta4",
     "storage": "storage/storage/v1",
@@ -62,7 +63,8 @@ class Api(Quiet):
         self.reply(document)
 
     def do_POST(self):
-        self.reply(400)
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.do_GET() if self.object_path().endswith(":getIamPolicy") else self.reply(400)
 
     def do_GET(self):
         path = self.object_path()
