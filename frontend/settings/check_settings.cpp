@@ -140,7 +140,7 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
       out.for_root.emplace_back(name, setting->range);
   if (const load::Expr list = top.value("exclude")) read_exclude_patterns(context, list, out);
   for (const load::RawBlock& raw : top.blocks) {
-    if (raw.row->name == "roots") continue;
+    if (raw.row->name == "roots" || raw.row->name == "lifecycle") continue;
     if (raw.row->name == "plan") {
       for (auto& argument : uninherited_plan_arguments(of_file, raw)) out.for_root.push_back(std::move(argument));
       continue;

@@ -35,7 +35,8 @@ SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names
   std::map<std::string, SourceRange> declared;
   for (const load::RawBlock& raw : read_top_settings(context).blocks) {
     const std::string_view type = raw.row->name;
-    if (type == "backend" || type == "check" || type == "roots") continue;  // each has a reader of its own
+    // Each of these has a reader of its own.
+    if (type == "backend" || type == "check" || type == "lifecycle" || type == "roots") continue;
     const std::string name(raw.labels.empty() ? type : names.text(raw.labels[0].id));
     const std::string_view what = raw.labels.empty() ? "block" : type.starts_with("must_") ? "rule" : type;
     const std::string subject = fmt::format("pre-flight {} `{}`", what, name);

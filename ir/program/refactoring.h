@@ -8,6 +8,7 @@
 #include "ir/base/ids.h"
 #include "ir/base/names.h"
 #include "ir/diagnostics/source.h"
+#include "ir/value/value.h"
 
 namespace pravo {
 
@@ -47,11 +48,19 @@ struct GroupProtection {
   std::string type{};  // if not empty, it covers only an object of this type at the path itself
 };
 
+// An `ignore_changes` of a resource that comes from `pravoc.hcl`, for the views that name it.
+struct IgnoreSetting {
+  uint32_t resource = 0;
+  Path path;  // empty: all
+  SourceRange range;
+};
+
 struct ModuleRefactorings {
   std::vector<MovedBlock> moved;
   std::vector<RemovedBlock> removed;
   std::vector<ImportTarget> imports;  // as its ModuleBody::imports
   std::vector<GroupProtection> protections;
+  std::vector<IgnoreSetting> ignore_settings;
   // A `prevent_destroy` that data or tags can take away from an object. Invalid if there is none.
   SourceRange switchable_protection;
 };

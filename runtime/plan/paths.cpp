@@ -99,16 +99,6 @@ bool leads_into_unknown(const Value& value, std::span<const PathStep> path) {
   return false;
 }
 
-// A null in the configuration is no edit, since the provider may compute that attribute.
-bool is_edited(const Value& prior, const Value& config) {
-  if (config.is_null() || config.equals_raw(prior)) return false;
-  if (config.kind() != ValueKind::Object || prior.kind() != ValueKind::Object || config.length() != prior.length())
-    return true;
-  for (size_t i = 0; i < config.length(); ++i)
-    if (!(config.key(i) == prior.key(i)) || is_edited(prior.element(i), config.element(i))) return true;
-  return false;
-}
-
 using AttributeTest = bool (*)(const SchemaAttribute&);
 
 // Whether a path ends at, or passes through, an attribute that satisfies `test`.
@@ -139,6 +129,15 @@ Value without_attributes(const SchemaBlock& schema, const Value& value, Attribut
 }
 
 }  // namespace
+
+bool is_edited(const Value& prior, const Value& config) {
+  if (config.is_null() || config.equals_raw(prior)) return false;
+  if (config.kind() != ValueKind::Object || prior.kind() != ValueKind::Object || config.length() != prior.length())
+    return true;
+  for (size_t i = 0; i < config.length(); ++i)
+    if (!(config.key(i) == prior.key(i)) || is_edited(prior.element(i), config.element(i))) return true;
+  return false;
+}
 
 Value without_write_only(const SchemaBlock& schema, const Value& value) {
   if (!schema.any_write_only) return value;

@@ -29,6 +29,8 @@ Value without_empty_computed_blocks(const SchemaBlock& schema, const Value& conf
 // provider. An unknown prior (data sources, ephemerals) leaves it unknown.
 Value proposed_new(const SchemaBlock& schema, const Value& prior, const Value& config);
 
+// A null in the configuration is no edit, since the provider may compute that attribute.
+bool is_edited(const Value& prior, const Value& config);
 // `config` with the parts that `lifecycle.ignore_changes` names as they are in `prior`.
 Value ignore_changes(const Value& prior, const Value& config, std::span<const Path> paths);
 // The part that a final `["key"]` makes them ignore as a whole, if that hides an edit which none of them names. With a

@@ -54,6 +54,15 @@ std::string loss_banner(const Plan& plan, bool color) {
          titled_list(kDestroysData, data_destroy_lines(plan), color);
 }
 
+std::string hidden_differences_text(const Plan& plan) {
+  std::vector<std::string> lines;
+  for (const InstanceChange& change : plan.changes)
+    for (const HiddenDifference& one : change.hidden_differences)
+      lines.push_back(fmt::format("{}: {}", change.address.to_string(), one.text()));
+  return titled_list("Settings hide these differences, which Terraform would plan:", within_a_screen(std::move(lines)),
+                     false);
+}
+
 std::string failure_heading(const Plan& plan) {
   return plan.review.is_refused() ? fmt::format("{} The errors after it tell why.\n\n", kPlanRefused)
                                   : "Planning failed. These changes were planned before the errors occurred:\n\n";

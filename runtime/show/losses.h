@@ -17,6 +17,8 @@ std::vector<std::string> data_destroy_lines(const Plan& plan);
 std::vector<std::string> protected_destroys(const Plan& plan);
 // The first lines of a plan that destroys either; empty for another.
 std::string loss_banner(const Plan& plan, bool color);
+// What the `lifecycle` blocks of `pravoc.hcl` keep out of the plan; empty if there is nothing.
+std::string hidden_differences_text(const Plan& plan);
 // The first sentences of a plan that has errors.
 std::string failure_heading(const Plan& plan);
 

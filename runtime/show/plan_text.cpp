@@ -346,7 +346,7 @@ std::string moves_summary(const Plan& plan) {
 
 void render_plan(const PublishedPlan& published, const RenderOptions& options, TextSink sink) {
   const Plan& plan = published.whole();
-  std::string out = loss_banner(plan, options.color);
+  std::string out = loss_banner(plan, options.color) + hidden_differences_text(plan);
   auto bold = [&](std::string_view text) {
     return options.color ? fmt::format("\033[1m{}\033[0m", text) : std::string(text);
   };

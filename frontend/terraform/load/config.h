@@ -63,7 +63,10 @@ struct Module {
 struct Configuration {
   std::deque<Module> modules;
   std::deque<hcl::SyntaxTree> trees;  // keeps every Expr alive
-  std::vector<TestFile> tests;        // where LoadOptions::tests asks for them
+  // The `pravoc.hcl` files with `lifecycle` blocks, and the root's own among them.
+  std::vector<std::unique_ptr<hcl::SyntaxTree>> settings_trees;
+  FileId own_settings;
+  std::vector<TestFile> tests;  // where LoadOptions::tests asks for them
   // What else lies in the root's directory, by name: listing thousands of files takes a while.
   std::vector<std::string> root_tests;    // test files
   std::vector<std::string> root_tfvars;   // variable files that are read without being asked for
@@ -73,7 +76,8 @@ struct Configuration {
   std::vector<std::unique_ptr<Configuration>> test_modules;
   DialectChoice dialect;
   bool has_static_evaluation = false;  // a module source, a `const` variable or the backend needed values to load
-  std::vector<std::string> computed_sources;  // "PATH=SOURCE" for each path of calls that ends in a computed source
+  // What decides beside the files: "PATH=SOURCE" for each computed source, and the `lifecycle` settings.
+  std::vector<std::string> computed_sources;
   Module& root() { return modules.front(); }
   const Module& root() const { return modules.front(); }
 };

@@ -221,6 +221,9 @@ struct Resource {
   bool ignore_all_changes = false;
   std::vector<Expr> ignore_changes;
   SourceRange ignore_changes_range;  // the argument, where given
+  // These two are the `ignore_changes` of `pravoc.hcl`, which may also be meant for other types.
+  std::vector<Expr> ignore_settings;
+  SourceRange ignore_all_setting;
   std::vector<Expr> replace_triggered_by;
   SourceRange replace_triggered_by_range;
   std::vector<CheckRule> preconditions;

@@ -348,6 +348,7 @@ class BodyLowering {
 
   // --- ignore_changes.cpp
   std::vector<Path> lower_ignore_changes(const load::Resource& resource);
+  void lower_ignore_settings(const load::Resource& resource, uint32_t index);
   // Nothing: no value of the type has the path, which was reported. It would ignore nothing.
   std::optional<Path> ignored_path(Type type, const load::Reference& reference);
 

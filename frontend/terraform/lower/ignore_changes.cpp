@@ -1,5 +1,7 @@
 // The paths of `ignore_changes`.
+#include <algorithm>
 #include <optional>
+#include <ranges>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -10,6 +12,8 @@
 #include "frontend/terraform/lower/body.h"
 #include "ir/base/unicode.h"
 #include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/preflight.h"
+#include "ir/schema/index_names.h"
 
 namespace pravo::lower {
 
@@ -40,6 +44,17 @@ Path path_of(const load::Reference& reference) {
     }
   }
   return path;
+}
+
+// Without the provider, any of its indexed releases may be the one.
+bool may_have_argument(std::string_view provider, std::string_view type, std::string_view name) {
+  bool is_indexed = false;
+  for (const IndexedNames& release : IndexedNames::releases_of(provider))
+    if (const std::optional<IndexedBody> body = release.type(IndexedKind::Resource, type)) {
+      if (name == "id" || body->find(name)) return true;
+      is_indexed = true;
+    }
+  return !is_indexed;
 }
 
 }  // namespace
@@ -91,6 +106,38 @@ std::vector<Path> BodyLowering::lower_ignore_changes(const load::Resource& resou
       paths.push_back(std::move(*path));
   }
   return paths;
+}
+
+void BodyLowering::lower_ignore_settings(const load::Resource& resource, uint32_t index) {
+  ResourceInfo& info = body_.resources[index];
+  std::vector<IgnoreSetting>& settings = shared_.refactorings.modules[module_index_].ignore_settings;
+  if (resource.ignore_all_setting.valid() && !std::exchange(info.ignore_all_changes, true))
+    settings.push_back({index, {}, resource.ignore_all_setting});
+  for (const load::Expr& expr : resource.ignore_settings) {
+    const load::Reference reference = *load::as_reference(shared_.sources, expr);
+    const Schema* schema = resource_type(resource).schema;
+    const bool fits = schema != nullptr
+                          ? schema->block.type.find(reference.root) != Type::npos
+                          : may_have_argument(info.provider_address, text(resource.type.id), reference.root);
+    if (expr.range().file == shared_.configuration.own_settings)
+      shared_.ignore_settings.try_emplace(expr.range().begin, expr.range(), false).first->second.second |= fits;
+    if (!fits) continue;
+    const std::optional<Path> path =
+        schema == nullptr ? path_of(reference) : ignored_path(schema->block.type, reference);
+    if (!path || std::ranges::contains(info.ignore_changes, *path)) continue;
+    info.ignore_changes.push_back(*path);
+    settings.push_back({index, *path, expr.range()});
+  }
+}
+
+void report_unmatched_ignore_settings(Shared& shared) {
+  for (const load::Module& module : shared.configuration.modules)
+    if (!std::ranges::all_of(module.calls, [](const auto& call) { return call.status == load::ModuleStatus::Loaded; }))
+      return;
+  for (const auto& [range, is_used] : std::views::values(shared.ignore_settings))
+    if (!is_used)
+      shared.diags.emit(range, diag::LifecycleUnmatched, "no resource at this address has the attribute")
+          .help("`pravoc schema TYPE` lists the attributes of a type");
 }
 
 }  // namespace pravo::lower

@@ -110,6 +110,7 @@ Program lower(const load::Configuration& configuration, const SourceManager& sou
               const LowerOptions& options) {
   Shared shared(configuration, sources, names, diags, options);
   lower_modules(shared);
+  report_unmatched_ignore_settings(shared);
   if (auto* releases = dynamic_cast<UninstalledSchemas*>(options.assumed); releases != nullptr && !options.runs_next)
     check_against_index(shared, *releases);
   if (!options.runs_next) report_misspelt_lookups(shared);

@@ -233,6 +233,7 @@ void BodyLowering::lower_lifecycle(uint32_t index) {
   info.prevent_destroy = resource.prevent_destroy;
   info.skip_destroy = !resource.destroy.value_or(true);
   info.ignore_all_changes = resource.ignore_all_changes;
+  lower_ignore_settings(resource, index);
   if (info.create_before_destroy || info.prevent_destroy || info.ignore_all_changes || !info.ignore_changes.empty() ||
       !info.replace_triggered_by.empty())
     info.lifecycle_range = resource.lifecycle_range;

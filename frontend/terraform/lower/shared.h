@@ -1,6 +1,7 @@
 // What all bodies of one lowering share. A body's own state is in body.h.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -83,6 +84,8 @@ struct Shared {
   std::vector<BodyFacts> bodies;  // by module
   Refactorings refactorings;
   std::vector<RemovedProvisioners> removed;
+  // By their offsets, the `ignore_changes` of `pravoc.hcl`, and whether some resource has the attribute.
+  std::map<uint32_t, std::pair<SourceRange, bool>> ignore_settings;
 
   // The schema of a provider, or null.
   const ProviderSchema* provider_schema(const std::string& address);
@@ -97,6 +100,8 @@ struct Shared {
   llvm::StringMap<const ProviderSchema*> provider_schemas_;
   size_t looked_at_ = 0;
 };
+
+void report_unmatched_ignore_settings(Shared& shared);
 
 // What a provider has for a mode.
 const SchemaTable& schemas_of(const ProviderSchema& provider, load::ResourceMode mode);

@@ -1,6 +1,7 @@
 #include "runtime/exec/plan/resource_planner.h"
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/plan/hidden_differences.h"
 #include "runtime/exec/plan/quirks.h"
 #include "runtime/exec/plan/target_checks.h"
 #include "runtime/plan/equivalence.h"
@@ -244,6 +245,8 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
   change.previous_address = records_.moves.previous_address(instance.address);
   change.provider = with_.walk.config_name(n);
   change.provider_key = with_.provider_of(instance.task).key;
+  change.hidden_differences = find_hidden_differences(with_, n, instance.type.block, before, instance.config);
+  if (is_replace(change.action)) change.hidden_differences.clear();
   warn_of_surprising_change(with_, n, change, instance.config);
   if (instance.type.block.any_write_only)
     change.write_only = write_only_mistakes_.check(n, change, instance.type.block, instance.config);

@@ -70,7 +70,7 @@ class Surveyor {
       for (const std::string_view name : kInheritedFiles)
         out_.inputs.insert({Input::Kind::Guess, load::join_path(above, name), ""});
     }
-    for (const std::string& policies : driver::inherited_policy_directories(directory))
+    for (const std::string& policies : driver::inherited_entries(directory, "policy"))
       out_.inputs.merge(find_cue_sources(policies).inputs);
     if (repository::is_terragrunt_directory(directory))
       add_unit(*repository::terragrunt_unit(directory));

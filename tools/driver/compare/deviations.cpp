@@ -9,6 +9,9 @@ namespace pravo::compare {
 
 namespace {
 
+constexpr std::string_view kIgnoredBySetting =
+    "a `lifecycle` block of `pravoc.hcl` ignores this difference, and the peer does not read that file";
+
 // The text of a diagnostic starts with its severity, and its message ends with its id.
 bool has_diagnostic(std::string_view messages, std::string_view severity, std::string_view id,
                     std::string_view subject = {}) {
@@ -48,6 +51,7 @@ bool is_targeted(const std::string& address, const std::vector<std::string>& tar
 
 std::string_view action_deviation(const Difference& d, const PlannedChange& peer, const PlannedChange& ours,
                                   const DeviationEvidence& evidence) {
+  if (!ours.hidden_arguments.empty() && d.peer != kNoOp) return kIgnoredBySetting;
   if (d.peer == kNoOp && d.pravoc == "update" && changes_only_marks(ours) && any(ours.after.deep_marks()))
     return "pravoc records a sensitive mark that the peer loses. If you go back, the peer removes it in an update, "
            "which fires `replace_triggered_by`";
@@ -72,6 +76,11 @@ std::string_view action_deviation(const Difference& d, const PlannedChange& peer
 }
 
 std::string_view value_deviation(const Difference& d, const PlannedChange& ours) {
+  // The AWS provider computes `tags_all` from `tags`.
+  for (const std::string& argument : ours.hidden_arguments)
+    if (const std::string top = d.path.substr(0, d.path.find_first_of(".[", 1));
+        top == '.' + argument || top == '.' + argument + "_all")
+      return kIgnoredBySetting;
   if (ours.type == "terraform_remote_state" && d.path.starts_with(".config.") && d.pravoc == "(sensitive value)")
     return "pravoc does not record the credentials of `terraform_remote_state`";
   return {};

@@ -73,6 +73,8 @@ ChangesByAddress read_objects(const Value& list) {
     PlannedChange change = read_change(member(json, "change"));
     change.reason = text_of(member(json, "action_reason"));
     change.type = text_of(member(json, "type"));
+    const Value hidden = member(json, "hidden_differences");
+    for (const Value& one : items(hidden)) change.hidden_arguments.push_back(text_of(member(one, "argument")));
     change.previous_address = object_name(text_of(member(json, "previous_address")), {});
     out.emplace(object_name(text_of(member(json, "address")), text_of(member(json, "deposed"))), std::move(change));
   }

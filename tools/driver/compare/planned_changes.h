@@ -20,6 +20,7 @@ struct PlannedChange {
   std::string type;
   std::string previous_address;
   bool imports = false;
+  std::vector<std::string> hidden_arguments;  // by a `lifecycle` block of `pravoc.hcl`
   Value before;
   Value after;
 };

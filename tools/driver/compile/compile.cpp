@@ -14,6 +14,7 @@
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/compile/empty_configuration.h"
 #include "tools/driver/compile/encryption_facts.h"
+#include "tools/driver/compile/preflight.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/compile/specification_help.h"
 #include "tools/driver/compile/static_evaluation.h"
@@ -128,6 +129,7 @@ std::unique_ptr<Compilation> load_sources(const CompileOptions& given) {
   result->configuration = options.language == nullptr
                               ? load_directory(options, *result)
                               : options.language->load(options, result->sources, result->names, result->diags);
+  if (result->configuration->readable()) load_lifecycle_settings(*result, options.directory);
   result->prefix = display_prefix(base_directory(options, *result));
   result->circumstances.checking = options.checking;
   if (options.checking) tolerate_lowered_errors(*result);

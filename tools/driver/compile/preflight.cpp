@@ -2,16 +2,20 @@
 
 #include <atomic>
 #include <filesystem>
+#include <ranges>
 #include <utility>
 
 #include <re2/re2.h>
 
 #include "frontend/files/file_system.h"
 #include "frontend/files/files.h"
+#include "frontend/settings/lifecycle_settings.h"
 #include "frontend/settings/preflight_settings.h"
+#include "ir/base/path.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "runtime/preflight/validate_rules.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/compile/settings_backend.h"
 
 namespace pravo::driver {
@@ -108,6 +112,24 @@ void add_rules_for_state(Compilation& compilation, const std::string& directory,
   all.mode = loaded.mode;
   all.timeout = loaded.timeout;
   if (!std::exchange(compilation.diags, std::move(earlier)).has_errors()) loaded = std::move(all);
+}
+
+void load_lifecycle_settings(Compilation& compilation, const std::string& directory) {
+  const auto load_one = [&](const std::string& path, const std::string& name, bool is_inherited) {
+    load::FileText file = load::read_file(path);
+    // An error in a file with other settings must not stop the commands that do not use them.
+    if (!file.text.contains("lifecycle")) return;
+    static const RE2 kLifecycleBlock(R"((^|[\r\n]|\xBF|\*/)[ \t]*lifecycle\b)", RE2::Latin1);
+    if (!RE2::PartialMatch(file.text, kLifecycleBlock)) return;
+    settings::apply_lifecycle_settings(frontend::terraform_blocks(*compilation.configuration), compilation.sources,
+                                       compilation.sources.add(name, std::move(file.text)), is_inherited,
+                                       compilation.names, compilation.diags);
+  };
+  const std::string root = load::real_path(compilation.environment.resolve(directory)).value_or("");
+  if (compilation.is_terraform())
+    for (const std::string& path : inherited_entries(root, settings::kSettingsFileName) | std::views::reverse)
+      load_one(path, relative_path(root, path), true);
+  load_one(settings_path(compilation, directory), std::string(settings::kSettingsFileName), false);
 }
 
 settings::PlanSettings load_plan_settings(Compilation& compilation, const std::string& directory) {

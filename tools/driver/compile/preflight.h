@@ -25,6 +25,8 @@ void add_rules_for_state(Compilation& compilation, const std::string& directory,
 // null without a program.
 std::shared_ptr<const PreflightSettings> check_preflight(Compilation& compilation, const std::string& directory);
 
+// Adds the `lifecycle` blocks of the same file to the loaded configuration.
+void load_lifecycle_settings(Compilation& compilation, const std::string& directory);
 // The `plan` block of the same file.
 settings::PlanSettings load_plan_settings(Compilation& compilation, const std::string& directory);
 

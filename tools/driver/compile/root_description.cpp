@@ -248,12 +248,12 @@ bool is_named_in_settings(const std::string& directory) {
   return describer.is_named;
 }
 
-std::vector<std::string> inherited_policy_directories(const std::string& directory) {
-  // Terragrunt copies a unit, with its own policies, into a cache that may be a clone.
+std::vector<std::string> inherited_entries(const std::string& directory, std::string_view name) {
+  // Terragrunt copies a unit, with its own entries, into a cache that may be a clone.
   const std::string root = directory.substr(0, directory.find("/.terragrunt-cache/"));
   std::vector<std::string> out;
   for (const std::string& top : enclosing_directories(root))
-    if (std::string path = load::join_path(top, "policy");
+    if (std::string path = load::join_path(top, name);
         top != root && load::file_kind(path) != load::FileKind::Missing && !has_sources(top))
       out.push_back(std::move(path));
   return out;

@@ -83,8 +83,9 @@ FileId describing_file(const std::string& directory, SourceManager& sources, Nam
 // Whether the pattern of a `roots` block spells out the path of this real directory, or starts with it.
 bool is_named_in_settings(const std::string& directory);
 
-// The entries `policy` above this real directory, as absolute paths. One beside a configuration serves only that root.
-std::vector<std::string> inherited_policy_directories(const std::string& directory);
+// The entries of this name above a real directory, as absolute paths, nearest first. One beside a configuration serves
+// only that root.
+std::vector<std::string> inherited_entries(const std::string& directory, std::string_view name);
 
 struct DescribedRoot {
   RootDescription root;

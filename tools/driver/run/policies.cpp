@@ -117,7 +117,7 @@ void warn_of_nested_policies(const std::string& directory, Compilation& c) {
 std::vector<std::string> policy_directories(const Compilation& c) {
   const std::string root = load::real_path(c.environment.resolve(".")).value_or("");
   std::vector<std::string> out{std::string(kPolicyDirectory)};
-  for (const std::string& directory : inherited_policy_directories(root)) out.push_back(relative_path(root, directory));
+  for (const std::string& directory : inherited_entries(root, "policy")) out.push_back(relative_path(root, directory));
   return out;
 }
 

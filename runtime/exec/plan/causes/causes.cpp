@@ -391,6 +391,7 @@ void explain_changes(const PlanParts& parts, Plan& plan) {
     else if (change.is_news())
       explanation.traces = {
           {{{}, change.is_import() ? "it is imported" : "it moves from `" + change.previous_address + "`"}}};
+    for (const HiddenDifference& one : change.hidden_differences) explanation.traces.push_back({{{}, one.text()}});
   }
   for (const StateResource* resource :
        options.explained ? plan.prior.address_order() : std::vector<const StateResource*>())

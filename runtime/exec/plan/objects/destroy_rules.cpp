@@ -90,6 +90,8 @@ void DestroyRules::report_protected(const ResourceInfo& info, const InstanceChan
   message.address(address);
   std::string why = why_it_goes(change, with_.plan.mode == PlanMode::Destroy);
   if (!why.empty()) message.note({}, std::move(why));
+  if (info.lifecycle_range && info.lifecycle_range->file != info.range.file)
+    message.note(*info.lifecycle_range, "its `lifecycle` is set here");
   message.help(
       is_undeclared(change, with_)
           ? retirement_help(change.address)
