@@ -53,7 +53,7 @@ std::optional<std::chrono::milliseconds> BlockReader::duration(std::string_view 
   const std::optional<std::string> written = text(name);
   if (!written) return std::nullopt;
   const std::optional<std::chrono::milliseconds> parsed = parse_timeout(*written);
-  if (parsed && parsed->count() > 0) return *parsed;
+  if (parsed && parsed->count() > 0) return parsed;
   refuse(range(name), fmt::format(R"(`{}` must be a positive duration, such as "30s" or "168h")", name));
   return std::nullopt;
 }

@@ -162,8 +162,7 @@ class MockFiller {
   }
 
   Value collect(const Value& like, std::vector<Value> parts, const Type& type) {
-    return converted(like.is_keyed() ? Value::object(like.keys(), std::move(parts)) : Value::tuple(std::move(parts)),
-                     type);
+    return converted(like.is_keyed() ? Value::object(like.keys(), parts) : Value::tuple(std::move(parts)), type);
   }
 
   Value converted(const Value& value, const Type& type) {

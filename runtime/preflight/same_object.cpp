@@ -71,9 +71,8 @@ bool has_further_member(const Value& own, const Value& other) {
 }  // namespace
 
 std::string_view without_first_version(std::string_view type) {
-  llvm::StringRef rest(type);
-  rest.consume_back("_v1");
-  return rest;
+  if (type.ends_with("_v1")) type.remove_suffix(3);
+  return type;
 }
 
 ObjectKeys keys_of_name(const std::string& text) {

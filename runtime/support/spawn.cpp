@@ -108,7 +108,7 @@ Spawned spawn(const std::vector<std::string>& command, const SpawnOptions& optio
   ::pthread_sigmask(SIG_SETMASK, &all, &before);
   volatile int error = 0;
   // fork() would copy the page tables of a large run, and posix_spawn() cannot set the parent-death signal.
-  const pid_t child = ::vfork();  // NOLINT(clang-analyzer-security.insecureAPI.vfork)
+  const pid_t child = ::vfork();  // NOLINT(clang-analyzer-security.insecureAPI.vfork,bugprone-unsafe-functions)
   if (child == 0) {
     error = become_child(setup, options);  // NOLINT(clang-analyzer-unix.Vfork)
     ::_exit(kExecFailed);

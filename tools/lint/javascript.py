@@ -17,7 +17,10 @@ def type_check(packages: pathlib.Path, name: str, files: list[str], lib: list[st
     options = {
         "allowJs": True, "checkJs": True, "noEmit": True, "strict": True, "skipLibCheck": True,
         "allowUmdGlobalAccess": True, "target": "es2022", "module": "preserve", "moduleResolution": "bundler",
-        "lib": ["es2022", *lib], "types": types, "paths": {"*": [f"{modules}/@types/*", f"{modules}/*"]},
+        "lib": ["es2022", *lib], "types": types, "paths": {
+            "*": [f"{modules}/@types/*", f"{modules}/*"],
+            "vscode-languageclient/node": [f"{modules}/vscode-languageclient/lib/node/main.d.ts"],
+        },
     }
     project = packages / f"tsconfig.{name}.json"
     project.write_text(json.dumps({"compilerOptions": options, "files": [str(ROOT / path) for path in files]}))

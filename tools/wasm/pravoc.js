@@ -27,7 +27,8 @@ function forwardInput() {
     send({ input: null });
     setTimeout(() => process.exit(1), MILLISECONDS_AFTER_INPUT);
   };
-  process.stdin.on("data", (input) => send({ input })).on("end", end).on("error", end);
+  process.stdin.on("data", (/** @type {Buffer} */ input) => send({ input }));
+  process.stdin.on("end", end).on("error", end);
 }
 
 /** @param {string} directory */
@@ -52,7 +53,7 @@ const worker = new Worker(path.join(__dirname, "worker.js"), {
 port.on("message", (/** @type {import("./worker.js").Question} */ question) =>
   question.directory === undefined ? forwardInput() : changeDirectory(question.directory),
 );
-worker.on("error", (error) => {
+worker.on("error", (/** @type {Error} */ error) => {
   // A message of any other error could quote a file.
   const reason = ["RuntimeError", "RangeError"].includes(error.name) ? error.message : "an exception";
   fs.writeSync(2, `error: internal error: ${reason}; this is a bug in pravoc [internal-error]\n`);

@@ -153,7 +153,7 @@ bool insert_alternative(Context& cx, Vertex& vertex, const Conjunct& pending) {
 
 void split_alternatives(Context& cx, Vertex& vertex) {
   const Detail::Rare& rare = vertex.rare();
-  if (vertex.pending == nullptr || (vertex.is_disjunct && !rare.open.empty())) return;
+  if (rare.alternatives == nullptr || vertex.pending == nullptr || (vertex.is_disjunct && !rare.open.empty())) return;
   if (vertex.scalar == nullptr && vertex.arcs.empty() && rare.constraints.empty() && rare.open.empty() &&
       rare.yields.empty() && vertex.pending->name != "unify")
     return;

@@ -13,7 +13,7 @@ bool absorbs(char hole, char c) { return hole == kAnyText || (hole == kAnyName &
 
 // Most pairs differ in a known start or end.
 template <class Iterator>
-bool differ_before_hole(Iterator a, Iterator a_end, Iterator b, Iterator b_end) {
+bool differ_before_hole(Iterator a, const Iterator& a_end, Iterator b, const Iterator& b_end) {
   for (; a != a_end && b != b_end && !is_hole(*a) && !is_hole(*b); ++a, ++b)
     if (*a != *b) return true;
   return false;
