@@ -23,7 +23,7 @@ async function stop() {
   if (stopping?.isRunning()) await stopping.dispose();
 }
 
-/** @param {vscode.OutputChannel} outputChannel */
+/** @param {vscode.LogOutputChannel} outputChannel */
 async function start(outputChannel) {
   await stop();
   hasGivenUp = false;
@@ -58,7 +58,7 @@ async function start(outputChannel) {
 
 /** @param {vscode.ExtensionContext} context */
 function activate(context) {
-  const outputChannel = vscode.window.createOutputChannel("pravoc");
+  const outputChannel = vscode.window.createOutputChannel("pravoc", { log: true });
   let started = Promise.resolve();
   const restart = () => (started = started.then(() => start(outputChannel)));
   context.subscriptions.push(
