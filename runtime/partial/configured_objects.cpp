@@ -7,6 +7,7 @@
 #include "ir/value/convert.h"
 #include "passes/analysis/resource_schemas.h"
 #include "passes/unknowns/provider_behaviour.h"
+#include "runtime/plan/object_parts.h"
 
 namespace pravo::runtime {
 
@@ -35,12 +36,6 @@ std::optional<Type> plain_argument_type(const Program& program, const ResourceIn
 }
 
 }  // namespace
-
-bool has_ignored_changes(const ResourceInfo& info, std::string_view name) {
-  return info.ignore_all_changes || std::ranges::any_of(info.ignore_changes, [&](const Path& path) {
-           return path.empty() || path[0].name.view() == name;
-         });
-}
 
 const ConfiguredObjects::Shape& ConfiguredObjects::shape(const ModuleBody& body, uint32_t resource) {
   std::vector<Shape>& shapes = shapes_[&body];

@@ -9,9 +9,6 @@
 
 namespace pravo::runtime {
 
-// Whether `ignore_changes` covers an argument, so that the state decides its value.
-bool has_ignored_changes(const ResourceInfo& info, std::string_view name);
-
 class ConfiguredObjects {
  public:
   // `schemas` may be null.

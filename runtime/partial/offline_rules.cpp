@@ -7,6 +7,7 @@
 #include "ir/program/walk.h"
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/partial/configured_objects.h"
+#include "runtime/plan/object_parts.h"
 #include "runtime/preflight/policy_documents.h"
 
 namespace pravo::preflight {

@@ -4,7 +4,7 @@
 #include <ranges>
 
 #include "ir/diagnostics/mistakes.h"
-#include "runtime/partial/configured_objects.h"
+#include "runtime/plan/object_parts.h"
 #include "runtime/support/digest.h"
 
 namespace pravo::preflight {

@@ -114,6 +114,8 @@ struct InstanceChange {
   bool unread = false;                  // the record has stood in for the object
   bool keeps_deposed = false;  // of CreateThenDelete: deferred objects use the old one, so a later round destroys it
   Reread reread{};
+  // The arguments and blocks to which the configuration gives elements, as `route` of a table. No saved plan has them.
+  std::vector<Str> filled{};
   std::vector<HiddenDifference> hidden_differences{};
 
   bool has_moved() const { return !previous_address.empty(); }

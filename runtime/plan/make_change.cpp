@@ -31,6 +31,10 @@ InstanceChange make_change(const ResourceInfo& info, const Schema& type, const I
   if (change.action == Action::NoOp && !change.before.equals_raw(change.after)) change.action = Action::Update;
   if (change.action == Action::NoOp) change.before = change.after;  // one copy is enough
   change.unread = answer.unread;
+  for (size_t i = 0; config.is_keyed() && i < config.length(); ++i)
+    if (const Value& value = config.element(i); value.is_compound() && !value.is_keyed() && value.length() > 0 &&
+                                                !has_ignored_changes(info, config.key(i).view()))
+      change.filled.push_back(config.key(i));
   return change;
 }
 

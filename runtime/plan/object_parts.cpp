@@ -100,6 +100,12 @@ Value with_former_store_marked(const Value& before, const Value& planned) {
   return flag->is_unknown() || flag->as_bool() ? before.mark_with_paths({&output, 1}) : before;
 }
 
+bool has_ignored_changes(const ResourceInfo& info, std::string_view name) {
+  return info.ignore_all_changes || std::ranges::any_of(info.ignore_changes, [&](const Path& path) {
+           return path.empty() || path[0].name.view() == name;
+         });
+}
+
 Value with_ignored_marks(Value value, const Value& before, const ResourceInfo& info) {
   if (info.ignore_all_changes) return with_sensitive_of(value, before);
   if (info.ignore_changes.empty() || !any(before.deep_marks())) return value;

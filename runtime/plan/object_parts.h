@@ -20,6 +20,8 @@ Value with_former_store_marked(const Value& before, const Value& planned);
 
 // What `ignore_changes` keeps of the object `before` stays as sensitive as it was there.
 Value with_ignored_marks(Value value, const Value& before, const ResourceInfo& info);
+// Whether `ignore_changes` covers an argument, so that the state decides its value.
+bool has_ignored_changes(const ResourceInfo& info, std::string_view name);
 
 // Whether all that a configuration says at a path goes into write-only attributes: the path leads to or into one, or to
 // nested blocks with nothing else.

@@ -153,27 +153,40 @@ DeclaredMembers::DeclaredMembers(const runtime::Plan& plan, RulesOf rules_of) {
 
 void DeclaredMembers::add(const runtime::InstanceChange& change, const TypeRules& rules) {
   if (change.address.resource.mode != ResourceMode::Managed) return;
-  for (const BoundRule* rule : declaring_rules(rules)) {
+  std::vector<const BoundRule*> declaring = declaring_rules(rules);
+  // A table lists all its routes, but declares them only if it has `route` blocks.
+  for (const BoundRule& rule : rules.member_rules)
+    if (rule->kind == MemberKind::MustBeManaged && rule->scope &&
+        std::ranges::contains(change.filled, std::string_view(rule.target->path.front()), &Str::view))
+      declaring.push_back(&rule);
+  for (const BoundRule* rule : declaring) {
+    const bool is_inline = (*rule)->kind == MemberKind::MustBeManaged;
     std::set<std::string> before;
     for (Member& member : members_of(*rule, change.before)) before.insert(std::move(member.name));
     const bool stays = change.action == runtime::Action::NoOp || change.action == runtime::Action::Update;
     for (Member& member : members_of(*rule, change.after)) {
       const bool is_kept = before.erase(member.name) > 0 && stays;
-      by_name_.emplace(std::move(member.name), Declarer{&change, is_kept});
+      by_name_.emplace(std::move(member.name), Declarer{&change, is_kept, is_inline});
     }
-    for (const std::string& name : before) by_name_.emplace(name, Declarer{&change, false});
+    for (const std::string& name : before) by_name_.emplace(name, Declarer{&change, false, is_inline});
   }
 }
 
 std::vector<DeclaredMembers::Declarer> DeclaredMembers::declarers(const Member& member,
                                                                   const runtime::InstanceChange& remover) const {
   std::vector<Declarer> out;
+  const auto take = [&](const Declarer& one) {
+    if (const runtime::InstanceChange& other = *one.change; other.address != remover.address &&
+                                                            other.provider == remover.provider &&
+                                                            other.provider_key == remover.provider_key)
+      out.push_back(one);
+  };
   for (const std::string_view name : covering_names(member.name))
-    for (auto [at, end] = by_name_.equal_range(name); at != end; ++at)
-      if (const runtime::InstanceChange& other = *at->second.change; other.address != remover.address &&
-                                                                     other.provider == remover.provider &&
-                                                                     other.provider_key == remover.provider_key)
-        out.push_back(at->second);
+    for (auto [at, end] = by_name_.equal_range(name); at != end; ++at) take(at->second);
+  // A separate rule for all protocols has no ports, and the same rule inline has.
+  const std::string start = member.name + ' ';
+  for (auto at = by_name_.lower_bound(start); at != by_name_.end() && at->first.starts_with(start); ++at)
+    if (at->second.is_inline) take(at->second);
   return out;
 }
 

@@ -68,6 +68,7 @@ class DeclaredMembers {
   struct Declarer {
     const runtime::InstanceChange* change;
     bool is_kept;
+    bool is_inline;
   };
   void add(const runtime::InstanceChange& change, const TypeRules& rules);
   std::vector<Declarer> declarers(const Member& member, const runtime::InstanceChange& remover) const;

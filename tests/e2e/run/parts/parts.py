@@ -23,7 +23,8 @@ ROLE = resource("aws_iam_role.a", 'name = "orders"', "assume_role_policy = " + j
     "Version": "2012-10-17", "Statement": [
         {"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "lambda.amazonaws.com"}}]})))
 FUNCTION = ROLE + resource("aws_lambda_function.a", 'function_name = "orders"', "role = aws_iam_role.a.arn",
-                           'package_type = "Image"', 'image_uri = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/a:1"')
+                           'package_type = "Image"', 'image_uri = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/a:1"',
+                           "lifecycle { ignore_changes = [image_config, logging_config, ephemeral_storage] }")
 BUCKET = resource("aws_s3_bucket.a", 'bucket = "assets"')
 
 
@@ -46,8 +47,9 @@ AWS = FUNCTION + permission() + BUCKET_PARTS.replace('"assets"', '"assets"\n  fo
     "aws_cloudwatch_log_stream.a", 'name = "one"', "log_group_name = aws_cloudwatch_log_group.a.name")
 VAULT = resource("vault_mount.a", 'path = "apps"', 'type = "kv"') + resource(
     "vault_kv_secret.a", 'for_each = toset(["x", "y"])', 'path = "${vault_mount.a.path}/${each.key}"',
-    "data_json = jsonencode({ name = each.key })") + resource("vault_auth_backend.a", 'type = "approle"', 'path = "ci"') \
-    + resource("vault_policy.a", 'name = "read"', 'policy = "path \\"a\\" { capabilities = [\\"read\\"] }"') + resource(
+    "data_json = jsonencode({ name = each.key })") + resource(
+    "vault_auth_backend.a", 'type = "approle"', 'path = "ci"') + resource(
+    "vault_policy.a", 'name = "read"', 'policy = "path \\"a\\" { capabilities = [\\"read\\"] }"') + resource(
     "vault_approle_auth_backend_role.a", "backend = vault_auth_backend.a.path", 'role_name = "build"',
     "token_policies = [vault_policy.a.name]")
 POSTGRESQL = resource("postgresql_role.team", 'name = "team"') + resource(
@@ -60,7 +62,8 @@ KUBERNETES = resource("kubernetes_service_account_v1.a", 'metadata { name = "bui
     "kubernetes_config_map_v1.a", 'metadata { name = "settings" }', "lifecycle { ignore_changes = [data] }") + resource(
     "kubernetes_config_map_v1_data.a", block("metadata", "name = kubernetes_config_map_v1.a.metadata[0].name"),
     'data = { level = "debug" }') + resource(
-    "kubernetes_annotations.a", 'api_version = "v1"', 'kind = "ServiceAccount"', 'annotations = { "kubernetes.io/a" = "b" }',
+    "kubernetes_annotations.a", 'api_version = "v1"', 'kind = "ServiceAccount"',
+    'annotations = { "kubernetes.io/a" = "b" }',
     block("metadata", "name = kubernetes_service_account_v1.a.metadata[0].name", 'namespace = "default"'))
 
 

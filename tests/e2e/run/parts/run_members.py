@@ -35,8 +35,9 @@ class Members(parts.OnServers):
         return bool(self.iam.list_attached_role_policies(RoleName="production")["AttachedPolicies"])
 
     def test_inline_rules_and_a_separate_one(self):
-        older = resource("aws_security_group_rule.app", "security_group_id = aws_security_group.a.id", 'type = "ingress"',
-                         "from_port = 80", "to_port = 80", 'protocol = "tcp"', 'cidr_blocks = ["10.2.0.0/16"]')
+        older = resource("aws_security_group_rule.app", "security_group_id = aws_security_group.a.id",
+                         'type = "ingress"', "from_port = 80", "to_port = 80", 'protocol = "tcp"',
+                         'cidr_blocks = ["10.2.0.0/16"]')
         self.start(group(SSH) + RULE + older)
         refusal = self.refused("declared-member-removed", "plan", "-allow-destroy=aws_security_group.a")
         self.assertIn("_rule.app", refusal.stderr)
@@ -46,11 +47,27 @@ class Members(parts.OnServers):
         self.write(group(SSH))
         self.says("plan", "1 to change, 2 to destroy")
 
+    def test_a_rule_that_moves_inline_is_not_destroyed(self):
+        out = resource("aws_vpc_security_group_egress_rule.all", "security_group_id = aws_security_group.a.id",
+                       'ip_protocol = "-1"', 'cidr_ipv4 = "0.0.0.0/0"')
+        postgres = SSH.replace("22", "5432").replace("10.1.", "10.2.")
+        egress = block("egress", "from_port = 0", "to_port = 0", 'protocol = "-1"', 'cidr_blocks = ["0.0.0.0/0"]')
+        self.start(group() + RULE + out)
+        self.write(group(postgres) + out)
+        self.assertIn("destroy = false", self.refused("declared-member-removed", "plan").stderr)
+        self.write(group(egress) + RULE)
+        self.refused("declared-member-removed", "plan")
+        for unclaimed in group(), group(postgres, "lifecycle { ignore_changes = [ingress] }"), group(
+                block('dynamic "ingress"', "for_each = []", postgres.replace("ingress", "content"))):
+            self.write(unclaimed + out)
+            self.says("plan", "1 to destroy")
+
     def test_a_create_whose_next_update_would_remove_members(self):
         self.iam.create_group(GroupName="team")
         self.iam.create_user(UserName="theirs")
         self.iam.add_user_to_group(GroupName="team", UserName="theirs")
-        text = resource("aws_iam_policy_attachment.a", 'name = "a"', 'roles = ["trial"]', f'policy_arn = "{self.shared}"')
+        text = resource("aws_iam_policy_attachment.a", 'name = "a"', 'roles = ["trial"]',
+                        f'policy_arn = "{self.shared}"')
         text += resource("aws_iam_group_membership.a", 'name = "a"', 'group = "team"', "users = []")
         self.write(text)
         self.pravoc("init")

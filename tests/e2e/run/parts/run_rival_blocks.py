@@ -72,7 +72,8 @@ class Rivals(ProjectCase):
     def test_through_a_module(self):
         self.write("group/main.tf", resource("aws_security_group.a", SSH) +
                    block('output "id"', "value = aws_security_group.a.id"))
-        text = block('module "group"', 'source = "./group"') + rules().replace("aws_security_group.a.id", "module.group.id")
+        text = block('module "group"', 'source = "./group"')
+        text += rules().replace("aws_security_group.a.id", "module.group.id")
         self.assertIn("`module.group.aws_security_group.a` removes", " ".join(self.check(text, 1).split()))
 
 
