@@ -3,6 +3,7 @@
 
 #include "ir/diagnostics/guards.h"
 #include "runtime/exec/apply/apply_walk.h"
+#include "runtime/exec/apply/stale_users.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/plan/equivalence.h"
 #include "runtime/plan/repair.h"
@@ -131,6 +132,16 @@ Step<> ApplyWalk::take_repair(TaskId id, Planned& planned, const Rereading& foun
   planned.config = found.config;
   planned.change = &repairs_.emplace_back(std::move(repair));
   return {};
+}
+
+void ApplyWalk::check_users_of_repairs() {
+  std::vector<RestoredObject> restored;
+  for (const InstanceChange& change : plan_.changes)
+    if (const auto found = planned_.find(change.address.to_string());
+        !change.reread.empty() && found != planned_.end() && found->second.change != &change)
+      if (const InstanceObject* object = state_.object(change.address); object != nullptr && object->value)
+        restored.push_back({&change, *object->value});
+  refuse_stale_users(interpreter_, graph_, plan_, restored, diags_);
 }
 
 }  // namespace pravo::runtime

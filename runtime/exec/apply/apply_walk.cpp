@@ -95,6 +95,7 @@ void ApplyWalk::apply(ObjectsByAddress outside_changes) {
 void ApplyWalk::apply_changes() {
   conditions_.declare_all();
   run();
+  if (!repairs_.empty()) check_users_of_repairs();
   for (const auto& [name, planned] : planned_)
     if (!planned.bound && !diags_.has_errors() && !result_.interrupted)
       diags_.emit({}, diag::GoneFromConfig, name).address(name);

@@ -97,6 +97,7 @@ class ApplyWalk : public Walk {
                       std::chrono::steady_clock::time_point since);
   // --- apply_repairs.cpp
   Step<> reread(TaskId task, Planned& planned);
+  void check_users_of_repairs();
   Step<> plan_repair(TaskId task, Planned& planned);
   Step<> take_repair(TaskId task, Planned& planned, const Rereading& found);
   std::string_view obstacle_to_repair(TaskId task, const InstanceChange& planned, const InstanceChange& repair);

@@ -100,10 +100,22 @@ class Secrets(parts.OnServers):
         self.assertNotIn("[managed-twice]", self.says(f"apply -auto-approve {self.replace}", "[part-restored]"))
 
     def test_the_plan_names_what_it_cannot_restore(self):
-        self.start(parts.VAULT + resource("vault_approle_auth_backend_role_secret_id.a", "backend = vault_auth_backend.a.path",
+        self.start(parts.VAULT + resource("vault_approle_auth_backend_role_secret_id.a",
+                                          "backend = vault_auth_backend.a.path",
                                           "role_name = vault_approle_auth_backend_role.a.role_name"))
         self.says("apply -auto-approve -replace=vault_auth_backend.a", "[not-restored]",
                   "cannot be restored: vault_approle_auth_backend_role_secret_id.a", code=1)
+
+    def test_the_users_of_a_former_id_are_named(self):
+        role = "vault_approle_auth_backend_role.a"
+        self.start(parts.VAULT + resource("terraform_data.id", f"input = {role}.role_id") + resource(
+            "terraform_data.name", f"input = {role}.role_name") + resource(
+            "vault_mount.b", 'path = "b"', 'type = "kv-v2"') + resource(
+            "vault_kv_secret_v2.id", "mount = vault_mount.b.path", 'name = "id"', "data_json_wo_version = 1",
+            f"data_json_wo = jsonencode({{ id = {role}.role_id }})"))
+        said = self.says("apply -auto-approve -replace=vault_auth_backend.a", "`terraform_data.id` was not restored",
+                         "its `data_json_wo` comes from the former `role_id`", "raise its version", code=1)
+        self.assertNotIn("`terraform_data.name`", said)
 
     def test_a_renamed_block_and_depends_on(self):
         secret = resource("vault_kv_secret.a", 'path = "apps/a"', 'data_json = "{\\"a\\":\\"1\\"}"',
