@@ -162,7 +162,8 @@ class MockFiller {
   }
 
   Value collect(const Value& like, std::vector<Value> parts, const Type& type) {
-    return converted(like.is_keyed() ? Value::object(like.keys(), parts) : Value::tuple(std::move(parts)), type);
+    const Value all = like.is_keyed() ? Value::object(like.keys(), std::move(parts)) : Value::tuple(std::move(parts));
+    return converted(all, type);
   }
 
   Value converted(const Value& value, const Type& type) {
