@@ -21,6 +21,7 @@ class OriginSearch {
       return key && (kind == OpKind::At ? to_instance(*key) : to_whole(*key));
     }
     if (kind == OpKind::Collect || kind == OpKind::Object) return to_part();
+    if (kind == OpKind::Each) return to_element();
     if (kind == OpKind::Cond) return to_arm();
     if (kind == OpKind::Variable) return to_caller();
     return kind == OpKind::ModuleOut && to_callee();
@@ -57,6 +58,17 @@ class OriginSearch {
     const Domain* domain = at_.interpreter->expand(*at_.module, body_.inst(repeated).domain, ignored);
     const uint32_t row = domain == nullptr || domain->open ? kNoIndex : domain->find(key);
     return row != kNoIndex && move_to(at_.module, repeated, row);
+  }
+
+  // From `each.value` to that element of `for_each`.
+  bool to_element() {
+    const InstId expand = body_.operand(at_.id, 0);
+    if (!is_expand(body_.inst(expand).kind)) return false;
+    Evaluated ignored;
+    const Domain* domain = at_.interpreter->expand(*at_.module, expand, ignored);
+    if (domain == nullptr || domain->open || at_.row >= domain->rows || !domain->source.is_keyed()) return false;
+    at_.selected.push_back(InstanceKey::named(domain->keys.str(at_.row)));
+    return move_to(at_.module, body_.operand(expand, 0), 0);
   }
 
   bool to_field(const InstanceKey& key) {

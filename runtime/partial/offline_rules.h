@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "runtime/interp/evaluated_instance.h"
-#include "runtime/partial/rival_blocks.h"
 #include "runtime/preflight/findings.h"
 #include "runtime/preflight/object_index.h"
+#include "runtime/preflight/rival_blocks.h"
 
 namespace pravo::preflight {
 
@@ -44,7 +44,7 @@ class OfflineRules {
   const Program& program_;
   SchemaSource& schemas_;
   RuleBook book_;
-  RivalBlocks rivals_{book_, program_};
+  RivalBlocks rivals_{book_, program_, RivalBlocks::Owners::All};
   std::vector<runtime::InstanceChange> creates_;
   std::vector<Comparison> comparisons_;
   std::vector<Diagnostic> findings_;

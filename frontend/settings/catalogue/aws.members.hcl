@@ -61,6 +61,28 @@ manages "security-group-egress-rule" {
   ])))]
 }
 
+# The exclusive type knows rules only by their ids.
+manages "security-group-ingress-rule-id" {
+  targets  = ["aws_vpc_security_group_ingress_rule.security_group_id"]
+  contents = ["${value} ingress-rule ${self.id}"]
+}
+
+manages "security-group-egress-rule-id" {
+  targets  = ["aws_vpc_security_group_egress_rule.security_group_id"]
+  contents = ["${value} egress-rule ${self.id}"]
+}
+
+owns "exclusive-security-group-rules" {
+  targets = ["aws_vpc_security_group_rules_exclusive.security_group_id"]
+  scope   = ["${value} ingress-rule", "${value} egress-rule"]
+  contents = concat(
+    [for id in self.ingress_rule_ids[*] : "${value} ingress-rule ${id}"],
+    [for id in self.egress_rule_ids[*] : "${value} egress-rule ${id}"],
+  )
+  import_id        = value
+  keeps_on_destroy = true
+}
+
 # Network ACLs and route tables
 
 must_be_managed "network-acl-ingress" {

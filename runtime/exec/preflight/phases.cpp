@@ -85,6 +85,12 @@ void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex nod
                                    !runtime::is_safe_to_create_twice(info.provider_address);
   if (makes_remote_object) remote_providers_.insert(change.provider);
   const TypeRules& rules = checker_->rules_of(info);
+  if (change.action == runtime::Action::Create && !rules.member_rules.empty() && walk_.plan.policy.stops_losses) {
+    if (!rivals_)
+      rivals_.emplace(rules_without_schemas_.emplace(*walk_.context.preflight), walk_.context.program,
+                      RivalBlocks::Owners::Overwriting);
+    rivals_->add({.info = &info, .address = change.address, .config = config, .provider = index, .place = &place});
+  }
   const bool known = !unknown_providers_.contains(order.configs[index].name);
   // The applies of a test reuse the providers of its plans.
   const bool is_probed = makes_remote_object && known && !rules.probes.empty() && walk_.context.test == nullptr;
@@ -192,6 +198,11 @@ runtime::PreflightResults PlanPhase::finish(bool complete) {
   if (complete) add_old_objects();
   if (complete && (!inspections_.empty() || !old_objects_.empty())) check_all(out);
   if (complete) count_uncovered(out);
+  if (complete && rivals_)
+    for (Diagnostic& d : rivals_->take_findings()) {
+      if (out.mode != PreflightMode::Error) d.severity = Severity::Warning;
+      walk_.diags.add(std::move(d));
+    }
   if (held_.empty()) return out;
   for (const passes::ConfigIndex index : held_) providers_.release({index, false});
   walk_.scheduler.run();

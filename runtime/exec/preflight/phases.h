@@ -12,6 +12,7 @@
 #include "runtime/exec/providers/provider_lifetimes.h"
 #include "runtime/interp/value_origin.h"
 #include "runtime/plan/planned_name.h"
+#include "runtime/preflight/rival_blocks.h"
 
 namespace pravo::preflight {
 
@@ -42,6 +43,8 @@ class PlanPhase {
   const runtime::UpstreamRoots* upstream_;
   MemberListing* listing_;
   std::optional<Checker> checker_;
+  std::optional<RuleBook> rules_without_schemas_;
+  std::optional<RivalBlocks> rivals_;  // among the creates, whose members no read can show yet
   std::set<std::string> unknown_providers_;
   std::set<std::string> overwriting_providers_;
   std::set<std::string> remote_providers_;  // whose creates make an object that can be in the way of another

@@ -62,6 +62,24 @@ class Members(parts.OnServers):
             self.write(unclaimed + out)
             self.says("plan", "1 to destroy")
 
+    def test_exclusive_rules_of_a_security_group(self):
+        def exclusive(ids):
+            return resource("aws_vpc_security_group_rules_exclusive.a", "security_group_id = aws_security_group.a.id",
+                            f"ingress_rule_ids = {ids}", "egress_rule_ids = []")
+        base = resource("aws_vpc.a", 'cidr_block = "10.0.0.0/16"') + group("vpc_id = aws_vpc.a.id") + RULE
+        self.write(base + exclusive("[]"))
+        self.pravoc("init")
+        self.refused("declared-member-removed", "plan")
+        self.start(base)
+        self.write(base + exclusive("[]"))
+        self.refused("declared-member-removed", "plan")
+        self.write(base + exclusive("[for rule in [aws_vpc_security_group_ingress_rule.app] : rule.id]"))
+        self.apply()
+        self.write(base + exclusive("[]"))
+        self.refused("declared-member-removed", "plan")
+        self.write(base.replace(RULE, "") + exclusive("[]"))
+        self.says("plan", "1 to destroy")
+
     def test_a_create_whose_next_update_would_remove_members(self):
         self.iam.create_group(GroupName="team")
         self.iam.create_user(UserName="theirs")
@@ -115,6 +133,20 @@ class Members(parts.OnServers):
         self.write(exclusive(""))
         self.apply("-allow-destroy=aws_iam_role_policy_attachments_exclusive.a")
         self.assertFalse(self.is_attached())
+
+    def test_two_creates_of_one_new_buckets_notifications(self):
+        def notification(name, bucket, line):
+            return resource(f"aws_s3_bucket_notification.{name}", f"bucket = aws_s3_bucket.{bucket}", line)
+        queue = block("queue", 'queue_arn = "arn:aws:sqs:eu-west-1:123456789012:a"', 'events = ["s3:ObjectRemoved:*"]')
+        for name in 'bucket = "uploads"', 'bucket_prefix = "uploads"':
+            text = resource("aws_s3_bucket.a", name) + resource("aws_s3_bucket.b", 'bucket_prefix = "other"')
+            text += notification("events", "a.id", "eventbridge = true")
+            self.write(text + notification("queue", "a.bucket", queue))
+            self.pravoc("init")
+            self.assertIn("[rival-blocks]", self.says("check", code=None))
+            self.refused("declared-member-removed", "plan")
+            self.write(text + notification("queue", "b.bucket", queue))
+            self.pravoc("plan")
 
     def test_a_create_of_a_buckets_notifications(self):
         s3 = self.client("s3")

@@ -75,6 +75,9 @@ class Rivals(ProjectCase):
         text = block('module "group"', 'source = "./group"')
         text += rules().replace("aws_security_group.a.id", "module.group.id")
         self.assertIn("`module.group.aws_security_group.a` removes", " ".join(self.check(text, 1).split()))
+        text = text.replace('source = "./group"', 'source = "./group"\n  for_each = toset(["x"])').replace(
+            "security_group_id = module.group.id", "for_each = module.group\n  security_group_id = each.value.id")
+        self.assertIn('`module.group["x"].aws_security_group.a` removes', " ".join(self.check(text, 1).split()))
 
 
 if __name__ == "__main__":

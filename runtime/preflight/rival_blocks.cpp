@@ -1,4 +1,4 @@
-#include "runtime/partial/rival_blocks.h"
+#include "runtime/preflight/rival_blocks.h"
 
 #include <algorithm>
 #include <ranges>
@@ -11,18 +11,66 @@ namespace pravo::preflight {
 
 namespace {
 
+// `ingress = []` claims all rules, but a `dynamic` block without elements claims none.
+bool claims_members(const runtime::EvaluatedInstance& instance, const BoundRule& rule) {
+  const std::string& name = rule.target->path.front();
+  const Value* value = instance.config.find(name);
+  if (value == nullptr || value->is_null() || runtime::has_ignored_changes(*instance.info, name))
+    return false;
+  if (rule->kind == PreflightRule::Kind::Owns) return true;
+  return value->is_compound() &&
+         (value->length() > 0 || find_origin(instance.place->attribute(name)).inst().kind != OpKind::Blocks);
+}
+
+}  // namespace
+
+RivalBlocks::RivalBlocks(RuleBook& book, const Program& program, Owners which)
+    : book_(book), program_(program), which_(which) {
+  for (const auto& body : program.bodies)
+    for (const ResourceInfo& info : body->resources)
+      if (const InstId config = body->operand(info.inst, 0);
+          info.mode == ResourceMode::Managed && body->inst(config).kind == OpKind::Object)
+        for (const BoundRule& rule : book.of(nullptr, program.text(info.type)).member_rules)
+          has_owners_ |= counts_as_owner(rule) && std::ranges::contains(body->fields(config), rule.target->path.front(),
+                                                              [&](NameId field) { return program.text(field); });
+}
+
+bool RivalBlocks::counts_as_owner(const BoundRule& rule) const {
+  return rule->scope && (which_ == Owners::All || (rule->kind == PreflightRule::Kind::Owns && !rule->reads_planned));
+}
+
+// The argument that is also the id, as `bucket` of a bucket; empty if there is none.
+std::string_view RivalBlocks::id_argument(const runtime::ValuePlace& resource) {
+  const ResourceInfo& info = resource.module->body().resources[resource.inst().payload];
+  const BoundRule* rule = book_.of(nullptr, program_.text(info.type)).unique();
+  if (rule == nullptr || !(*rule)->import_id || rule->target->path.size() != 1) return {};
+  const Value name = Value::string("name");
+  const Subject subject{nullptr, Value::object(unset_arguments(*rule->rule))};
+  if (!Scope(subject, name).string((*rule)->import_id).equals_raw(name)) return {};
+  return rule->target->path.front();
+}
+
 // A word for an unknown value, equal for values of one origin. Two resources never have the same id or ARN.
-Value word_for_origin(const runtime::ValuePlace& origin) {
+Value RivalBlocks::word_for_origin(runtime::ValuePlace origin) {
+  const auto is_attribute = [&](std::string_view name) {
+    return origin.inst().kind == OpKind::Resource && origin.selected == std::vector{InstanceKey::named(Str(name))};
+  };
+  bool is_unique = is_attribute("id") || is_attribute("arn");
+  if (const std::string_view name = origin.inst().kind == OpKind::Resource ? id_argument(origin) : "";
+      !name.empty() && (is_attribute("id") || is_attribute(name))) {
+    const Value config = origin.operand(0);
+    if (const Value* given = config.is_keyed() ? config.find(name) : nullptr;
+        given != nullptr && given->kind() == ValueKind::String)
+      return *given;
+    origin.selected = {InstanceKey::named(Str(name))};
+    is_unique = true;
+  }
   std::string text = fmt::format("{} {} {}", origin.module->index, origin.id.index, origin.row);
   for (const InstanceKey& key : origin.selected) text += key.to_string();
-  const auto is_attribute = [&](const char* name) {
-    return origin.selected == std::vector{InstanceKey::named(Str(name))};
-  };
-  const bool is_unique = origin.inst().kind == OpKind::Resource && (is_attribute("id") || is_attribute("arn"));
   return Value::string(fmt::format("{}{}", is_unique ? "" : kOpenWord, runtime::sha256_hex(text)));
 }
 
-Value with_words_for_origins(const runtime::EvaluatedInstance& instance) {
+Value RivalBlocks::with_words_for_origins(const runtime::EvaluatedInstance& instance) {
   std::vector<std::pair<Str, Value>> arguments;
   runtime::ValuePlace own = *instance.place;
   own.id = instance.info->inst;
@@ -41,29 +89,6 @@ Value with_words_for_origins(const runtime::EvaluatedInstance& instance) {
   return Value::object(std::move(arguments));
 }
 
-// `ingress = []` claims all rules, but a `dynamic` block without elements claims none.
-bool claims_members(const runtime::EvaluatedInstance& instance, const BoundRule& rule) {
-  const std::string& name = rule.target->path.front();
-  const Value* value = instance.config.find(name);
-  if (!rule->scope || value == nullptr || value->is_null() || runtime::has_ignored_changes(*instance.info, name))
-    return false;
-  if (rule->kind == PreflightRule::Kind::Owns) return true;
-  return value->is_compound() &&
-         (value->length() > 0 || find_origin(instance.place->attribute(name)).inst().kind != OpKind::Blocks);
-}
-
-}  // namespace
-
-RivalBlocks::RivalBlocks(RuleBook& book, const Program& program) : book_(book), program_(program) {
-  for (const auto& body : program.bodies)
-    for (const ResourceInfo& info : body->resources)
-      if (const InstId config = body->operand(info.inst, 0);
-          info.mode == ResourceMode::Managed && body->inst(config).kind == OpKind::Object)
-        for (const BoundRule& rule : book.of(nullptr, program.text(info.type)).member_rules)
-          has_owners_ |= rule->scope && std::ranges::contains(body->fields(config), rule.target->path.front(),
-                                                              [&](NameId field) { return program.text(field); });
-}
-
 void RivalBlocks::add(const runtime::EvaluatedInstance& instance) {
   if (!has_owners_ || instance.info == nullptr || instance.info->mode != ResourceMode::Managed ||
       instance.provider == passes::kNoConfig || instance.config.kind() != ValueKind::Object)
@@ -73,7 +98,7 @@ void RivalBlocks::add(const runtime::EvaluatedInstance& instance) {
   const Value config = with_words_for_origins(instance);
   const std::vector<const BoundRule*> declaring = declaring_rules(rules);
   for (const BoundRule& rule : rules.member_rules) {
-    const bool claims = claims_members(instance, rule);
+    const bool claims = counts_as_owner(rule) && claims_members(instance, rule);
     const bool declares = std::ranges::contains(declaring, &rule);
     if (!claims && !declares) continue;
     const Value object = with_open_words(*rule.rule, config);
@@ -126,9 +151,12 @@ std::vector<Diagnostic> RivalBlocks::take_findings() {
   for (const Block& adder : std::exchange(adders_, {}))
     for (const Member& member : adder.members)
       if (const Block* owner = member.is_named ? rival_of(adder, member) : nullptr) {
-        found.emit(adder.range, diag::RivalBlocks, adder.address, owner->address)
-            .address(adder.address)
-            .note(owner->range, "this block removes every member that it does not list");
+        if (which_ == Owners::Overwriting)
+          found.add(rivalry(owner->range, owner->address, adder.address));
+        else
+          found.emit(adder.range, diag::RivalBlocks, adder.address, owner->address)
+              .address(adder.address)
+              .note(owner->range, "this block removes every member that it does not list");
         break;
       }
   owners_.clear();
