@@ -45,7 +45,7 @@ constexpr ArgumentRow kOwnerRule[] = {
     required("targets"),  required("contents"), required("scope"), {"import_id"}, {"when"},
     {"keeps_on_destroy"}, {"read_id"}};
 constexpr auto kPolicyRule = rule_arguments(required("use"));
-constexpr auto kUnusedRule = rule_arguments(required("used_by"), "key");
+constexpr auto kUnusedRule = rule_arguments(required("used_by"), "key", "cascades");
 
 constexpr BlockRow kNameBlocks[] = {{"nesting"}};
 constexpr BlockRow kReferenceBlocks[] = {{"managed"}, {"import"}};
@@ -237,6 +237,7 @@ void read_arguments_of_kind(BlockReader& block, const Variables& variables, Pref
       return read_contents(block, variables, rule);
     case Kind::MustBeUnused:
       rule.related = read_targets(block, "used_by");
+      rule.condition = block.expression("cascades", variables);
       rule.key = read_key(block);
       return;
     case Kind::MustBeManaged:

@@ -186,6 +186,7 @@ must_be_unused "iam-role-in-use" {
   targets  = ["aws_iam_role.name"]
   used_by  = ["aws_iam_role_policy.role", "aws_iam_role_policy_attachment.role"]
   severity = "warning"
+  cascades = old.force_detach_policies == true
 }
 
 must_be_unused "iam-user-in-use" {

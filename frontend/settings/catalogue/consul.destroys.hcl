@@ -20,10 +20,12 @@ must_be_unused "consul-node-in-use" {
   targets  = ["consul_node.name"]
   used_by  = ["consul_service.node"]
   severity = "warning"
+  cascades = true
 }
 
 must_be_unused "consul-auth-method-in-use" {
   targets  = ["consul_acl_auth_method.name"]
   used_by  = ["consul_acl_binding_rule.auth_method"]
   severity = "warning"
+  cascades = true
 }

@@ -26,7 +26,12 @@ must_be_unused "postgresql-owner-in-use" {
   when     = old.skip_drop_role != true && old.skip_reassign_owned == true
 }
 
-# A subscription blocks the destroy. The other objects are deleted, although the plan shows them as kept.
+must_be_unused "postgresql-database-subscribed" {
+  targets  = ["postgresql_database.name"]
+  used_by  = ["postgresql_subscription.database"]
+  severity = "warning"
+}
+
 must_be_unused "postgresql-database-in-use" {
   targets = ["postgresql_database.name"]
   used_by = [
@@ -37,9 +42,9 @@ must_be_unused "postgresql-database-in-use" {
     "postgresql_publication.database",
     "postgresql_replication_slot.database",
     "postgresql_schema.database",
-    "postgresql_subscription.database",
   ]
   severity = "warning"
+  cascades = true
 }
 
 must_be_unused "postgresql-schema-in-use" {

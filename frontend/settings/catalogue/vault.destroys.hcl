@@ -75,6 +75,7 @@ must_be_unused "vault-mount-in-use" {
   ]
   severity = "warning"
   key      = trim(value, "/")
+  cascades = true
 }
 
 must_be_unused "vault-auth-method-in-use" {
@@ -103,4 +104,5 @@ must_be_unused "vault-auth-method-in-use" {
   ]
   severity = "warning"
   key      = trim(value, "/")
+  cascades = true
 }

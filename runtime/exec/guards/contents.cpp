@@ -58,9 +58,8 @@ class ContentSearch {
     if (change != nullptr && is_destroy(change->action)) return;
     const NodeIndex block = declared_block(with_.graph, where.resource);
     // A reference to the object whose id encloses its own, as that of an Azure storage account to its resource group.
-    const bool is_child_with_data = change != nullptr &&
-                                    is_lasting(stakes_.of_type(outer.provider, where.resource.type)) &&
-                                    std::ranges::contains(change->reread.after, outer.address.to_string());
+    const bool is_child = change != nullptr && std::ranges::contains(change->reread.after, outer.address.to_string());
+    const bool is_child_with_data = is_child && is_lasting(stakes_.of_type(outer.provider, where.resource.type));
     const bool is_inside =
         is_child_with_data || lies_inside(change != nullptr ? change->before : record.value.value_or(Value()),
                                           outer.address.resource.type, outer.before);
@@ -74,7 +73,9 @@ class ContentSearch {
       return;
     }
     const bool is_kept = block != kNoNode || (change != nullptr && is_forget(change->action));
-    if (!is_inside || !is_kept || with_.plan.mode != PlanMode::Normal) return;
+    // The contents of an object that holds data explain its refusal.
+    const bool is_restored = is_child && !is_child_with_data && !is_lasting(verdict.stake);
+    if (!is_inside || !is_kept || is_restored || with_.plan.mode != PlanMode::Normal) return;
     object(Objection::Kind::Content);
     verdict.stake = std::max(verdict.stake, stakes_.of_type(outer.provider, where.resource.type));
   }

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "runtime/exec/preflight/checker.h"
+#include "runtime/exec/core/declared_block.h"
 
 namespace pravo::preflight {
 
@@ -31,7 +32,15 @@ void Checker::check_unused(const Case& c) {
   const std::optional<std::string> key = c.key();
   if (!key) return;
   const runtime::InstanceChange& change = *c.inspection.change;
+  const passes::DependencyGraph& graph = walk_.context.order->graph;
+  Scope scope(c.inspection.subject, c.target.value);
+  // The apply restores the users that a replacement deletes, if they refer to it.
+  const bool restores = change.action == Action::DeleteThenCreate && walk_.context.test == nullptr &&
+                        c.rule->condition && holds(c, scope, c.rule->condition).value_or(false);
   for (const Holder& user : related_.holders(*c.rule.rule, *key)) {
+    if (const passes::NodeIndex node = restores ? runtime::declared_block(graph, user.change->address.resource) : passes::kNoNode;
+        node != passes::kNoNode && graph.depends_on(node, c.inspection.node))
+      continue;
     if (!user.before || is_destroy(user.change->action) || !c.is_beside(user)) continue;
     if (!user.after && is_destroyed_last(walk_.plan, change)) continue;
     return report_blocked(c, finding(c).used_by(user.change->address.to_string(), !user.after));

@@ -63,6 +63,12 @@ class Secrets(parts.OnServers):
         self.start(parts.VAULT)
         self.replace_each()
 
+    def test_strict_accepts_what_is_restored_and_nothing_else(self):
+        self.start(parts.VAULT)
+        self.says("apply -auto-approve -strict -replace=vault_auth_backend.a", "[part-restored]")
+        self.write(parts.VAULT.replace("backend = vault_auth_backend.a.path", 'backend = "ci"'))
+        self.says("plan -strict -replace=vault_auth_backend.a", "[still-in-use]", code=1)
+
     def test_an_ignored_argument_gets_the_value_that_it_had(self):
         self.start(self.mount + self.secret("lifecycle { ignore_changes = [data_json] }"))
         self.write(self.mount + self.secret("lifecycle { ignore_changes = [data_json] }", data='"{}"'))
