@@ -24,12 +24,11 @@ bool has_changed(const RestoredObject& object, std::string_view attribute) {
 void refuse_stale_users(Interpreter& interpreter, const DependencyGraph& graph, const Plan& plan,
                         std::span<const RestoredObject> restored, Diagnostics& diags) {
   constexpr size_t kMostSteps = 2000;
-  const auto key_of = [](const ValueRef& one) { return std::tuple(one.module->index, one.inst.index, one.row); };
-  std::map<std::tuple<uint32_t, uint32_t, uint32_t>, const RestoredObject*> sources;
+  std::map<ValueRef::Key, const RestoredObject*> sources;
   std::set<std::string> settled;  // the addresses that have the new values, or an error
   for (const RestoredObject& object : restored) {
     const ValueRef instance = find_in_walk(interpreter, graph, object.planned->address).instance;
-    if (instance.module != nullptr) sources.emplace(key_of(instance), &object);
+    if (instance.module != nullptr) sources.emplace(instance.key(), &object);
     settled.insert(object.planned->address.to_string());
   }
   for (const Diagnostic& d : diags.all())
@@ -47,7 +46,7 @@ void refuse_stale_users(Interpreter& interpreter, const DependencyGraph& graph, 
       if (has_ignored_changes(info, argument)) continue;
       tracer.trace(config_of_instance(*instance.module, resource, instance.row), {{argument}},
                    [&](const ValueTracer::Step& step) {
-                     const auto source = sources.find(key_of(step.value));
+                     const auto source = sources.find(step.value.key());
                      if (source == sources.end() || !has_changed(*source->second, step.part.attribute()) ||
                          !settled.insert(name).second)
                        return;

@@ -106,7 +106,7 @@ void ValueTracer::add(ValueRef value, ValuePart part) {
   if (!value.instruction().domain.valid()) value.row = 0;
   std::string text = part.only_keys ? "k" : "";
   for (const std::optional<std::string>& key : part.keys) text += key ? '\0' + *key : "\1";
-  const auto [entry, is_new] = seen_.emplace(value.module->index, value.inst.index, value.row, std::move(text));
+  const auto [entry, is_new] = seen_.emplace(value.key(), std::move(text));
   if (!is_new) return;
   added_.push_back(entry);
   steps_.push_back({value, std::move(part), current_});

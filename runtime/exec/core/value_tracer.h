@@ -23,7 +23,10 @@ struct ValueRef {
   InstId inst;
   uint32_t row = 0;
 
+  using Key = std::tuple<uint32_t, uint32_t, uint32_t>;
+
   const Inst& instruction() const { return module->body().inst(inst); }
+  Key key() const { return {module->index, inst.index, row}; }
 };
 
 struct ValuePart {
@@ -76,7 +79,7 @@ class ValueTracer {
   std::optional<std::string> key_text(ValueRef key);
 
  private:
-  using Seen = std::set<std::tuple<uint32_t, uint32_t, uint32_t, std::string>>;  // module, instruction, row and part
+  using Seen = std::set<std::pair<ValueRef::Key, std::string>>;  // with the part
 
   void add(ValueRef value, ValuePart part);
   void add_operands(ValueRef value, uint32_t first = 0);

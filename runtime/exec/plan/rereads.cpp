@@ -4,7 +4,6 @@
 #include <map>
 #include <ranges>
 #include <set>
-#include <tuple>
 
 #include "runtime/exec/core/data_types.h"
 #include "runtime/exec/core/value_tracer.h"
@@ -48,8 +47,6 @@ class RereadSearch {
     NodeIndex node;
     bool is_remote;  // else it only passes values and order on, as a `time_sleep` or a data source does
   };
-  using Key = std::tuple<uint32_t, uint32_t, uint32_t>;
-  static Key key_of(const ValueRef& instance) { return {instance.module->index, instance.inst.index, instance.row}; }
 
   std::optional<Placed> place(InstanceChange& change) const {
     const ValueRef instance = find_in_walk(with_.interpreter, with_.graph, change.address).instance;
@@ -62,7 +59,7 @@ class RereadSearch {
   }
 
   void add_replacement(const Placed& replaced) {
-    const Reread& reread = parents_[key_of(replaced.instance)] = {{replaced.change->address.to_string()}};
+    const Reread& reread = parents_[replaced.instance.key()] = {{replaced.change->address.to_string()}};
     for (std::vector<NodeIndex> todo{replaced.node}; !todo.empty();) {
       const NodeIndex n = todo.back();
       todo.pop_back();
@@ -85,7 +82,7 @@ class RereadSearch {
     for (const InstId value : values) {
       tracer.trace({dependent.instance.module, value, dependent.instance.row}, {},
                    [&](const ValueTracer::Step& source) {
-                     if (const auto found = parents_.find(key_of(source.value)); found != parents_.end())
+                     if (const auto found = parents_.find(source.value.key()); found != parents_.end())
                        out.push_back(&found->second);
                    });
       if (tracer.reached_limit()) too_wide_.insert(dependent.node);
@@ -103,7 +100,7 @@ class RereadSearch {
         .after = {std::from_range, (direct.empty() ? indirect : direct) | std::views::take(kMostReplacements)},
         .is_indirect = direct.empty()};
     if (reread.empty()) return;
-    parents_[key_of(dependent.instance)] = {reread.after, reread.is_indirect || dependent.is_remote};
+    parents_[dependent.instance.key()] = {reread.after, reread.is_indirect || dependent.is_remote};
     if (!dependent.is_remote) return;
     const auto is_confirmed = [&](const std::string& replaced) {
       const std::optional<InstanceAddress> address = plan_.addresses().parse_instance(replaced);
@@ -117,7 +114,7 @@ class RereadSearch {
 
   const PlanParts& with_;
   Plan& plan_;
-  std::map<Key, Reread> parents_;                // what each gives to an instance that refers to it
+  std::map<ValueRef::Key, Reread> parents_;                // what each gives to an instance that refers to it
   std::map<NodeIndex, const Reread*> upstream_;  // that of a replacement on which the node depends
   std::set<NodeIndex> too_wide_;
 };

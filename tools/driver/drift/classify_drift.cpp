@@ -12,6 +12,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/drift/read_attributes.h"
 #include "tools/driver/run/stored_drift.h"
+#include "runtime/plan/object_parts.h"
 
 namespace pravo::driver {
 
@@ -96,11 +97,7 @@ class DriftJudge {
 
   bool is_ignored(const runtime::InstanceChange& change, std::string_view name) const {
     const auto block = runtime::declared_block(order_.graph, change.address.resource);
-    if (block == passes::kNoNode) return false;
-    const ResourceInfo& info = order_.graph.info(block);
-    return info.ignore_all_changes || std::ranges::any_of(info.ignore_changes, [&](const Path& path) {
-             return !path.empty() && path[0].name.view() == name;
-           });
+    return block != passes::kNoNode && runtime::has_ignored_changes(order_.graph.info(block), name);
   }
 
   bool comes_from_upgrade(const runtime::InstanceChange& change, size_t attribute) const {
