@@ -1,6 +1,7 @@
 // The parts of a state backend. StateManager builds serials, lineage, backups and recovery on top of them.
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
@@ -39,6 +40,9 @@ class StateStore {
   // otherwise the error is `state-replaced`. A store that keeps backups first saves `previous`, unless that is null.
   virtual bool write(Contents contents, const std::string* previous, Diagnostics& diags) = 0;
 
+  // Before the first change. False, after an error: a run that no lock keeps out has begun or ended since the read.
+  virtual bool is_as_read(Diagnostics& /*diags*/) { return true; }
+
   // Nothing if this store has no journal.
   virtual std::optional<LocalFiles> local_files() const { return std::nullopt; }
   // Of a store that keeps them elsewhere than in `local_files()`.
@@ -57,7 +61,13 @@ struct LockInfo {
   std::string operation;  // "OperationTypePlan", "OperationTypeApply"
   std::string who;        // user@host
   std::string created;    // RFC 3339
+  std::string job{};      // the address of its CI job
+  std::string lease{};    // as remote::LeaseName; only pravoc writes one
+  std::string renewed{};  // the time of its last sign of life, by its own clock; a lock does not store it
 };
+
+// For the sign of life of another run, whatever `-lock-timeout` says.
+inline constexpr std::chrono::minutes kLongestWaitForLease{2};
 
 // Excludes other runs. It is released when the object is destroyed.
 class StateLock {
@@ -66,6 +76,7 @@ class StateLock {
     bool acquired = false;
     LockInfo other;   // the current holder; if `acquired`, one that died without releasing it. The id may be empty
     FileError error;  // the lock does not work, so there is no point in waiting
+    bool may_be_ending = false;  // the holder has a lease, and has not been seen to renew it
   };
 
   virtual ~StateLock() = default;
@@ -78,6 +89,8 @@ class StateLock {
 
   // The rest is for remote locks, which may outlive their holder or be taken from it.
   virtual bool is_lost() const { return false; }
+  // Whether it counts as lost because its lease was not renewed in time.
+  virtual bool has_lapsed() const { return false; }
   // Asks the store now whether the lock is lost.
   virtual void read_back() {}
   // As release(). False, after an error, if the lock may still be there.
@@ -94,6 +107,8 @@ struct StateBackend {
   std::unique_ptr<StateStore> store;
   const StateCodec* codec = &state_v4_codec();
   std::shared_ptr<const Cipher> cipher = nullptr;  // null: the state is not encrypted
+  std::string job{};                               // the address of this run's CI job
+  std::string actor{};                             // who has started that job
 };
 
 }  // namespace pravo::runtime

@@ -31,6 +31,7 @@ struct JournalHeader {
   std::string digest;  // sha256_hex() of the state file's text; empty: there was none
   std::string who;     // user@host
   std::string begun;   // RFC 3339
+  std::string job{};   // for its lease; the journal does not store it
 };
 
 struct JournalRecord {

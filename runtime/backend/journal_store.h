@@ -1,6 +1,7 @@
 // Where the journals of a state are kept, and its list of unconfirmed objects.
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <string>
 #include <utility>
@@ -17,6 +18,7 @@ struct LeftJournal {
   std::string name;  // for messages
   bool alive = false;
   std::string text{};  // empty if its run is alive
+  LockInfo run{};      // one that is alive on another machine, as far as it is known
 };
 
 class JournalStore {
@@ -25,6 +27,9 @@ class JournalStore {
 
   // As of the last read of the state, the oldest first. `whole`: false leaves out the texts, which may take requests.
   virtual std::vector<LeftJournal> find(bool whole, FileError& error) = 0;
+  // Before find(). Watches the lease of a journal whose run may be alive, and that of a live one until `deadline`. True
+  // if it has waited: the state must then be read again, and this be called again.
+  virtual bool await_leases(std::chrono::steady_clock::time_point /*deadline*/) { return false; }
   // The name of a journal that nobody has recovered; empty if there is none.
   virtual std::string pending() = 0;
   // As Journal::create(). Warnings go to `diags`.

@@ -1,5 +1,6 @@
 // The writer that keeps a journal beside the state file while a run changes things, and writes the file at intervals
 // and at the end.
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <cstdlib>
@@ -34,9 +35,7 @@ class JournalWriter : public StateWriter {
   bool start(Diagnostics& diags) override {
     // A key that cannot be had must stop the run before there is something to record.
     if (!seal("{}", Cipher::Content::Other, diags)) return false;
-    // A store that ignores conditions grants the lock to two runs that ask together, and keeps that of the later one.
-    file_.read_lock_back();
-    if (!holds_lock(diags)) return false;
+    if (!file_.is_sole_writer(diags) || !holds_lock(diags)) return false;
     if (!file_.has_journal()) return true;
     FileError error;
     journal_ = file_.begin_journal(error, &diags);
@@ -63,7 +62,8 @@ class JournalWriter : public StateWriter {
   }
 
   bool durable(Ticket ticket) override {
-    if (journal_ == nullptr || journal_->wait_durable(ticket)) return true;
+    // The upload may have taken longer than the lease allows.
+    if (journal_ == nullptr || journal_->wait_durable(ticket)) return !file_.has_lost_lock();
     lost_ = true;
     return false;
   }
@@ -81,6 +81,8 @@ class JournalWriter : public StateWriter {
     if (action == Action::Create && !state.applies.deployment.id.empty() && file_.is_remote() &&
         (journal_ == nullptr || !journal_->has_mirror()))
       schedule_.expedite();
+    if (action != Action::Create || state.find(address) != nullptr)
+      note_change(address, action == Action::Create ? "create" : action == Action::Delete ? "delete" : "update");
     if (journal_ == nullptr) return true;
     JournalRecord record = record_of(JournalRecord::Kind::Result, address, deposed, action);
     begun_.erase(record.address);
@@ -105,6 +107,11 @@ class JournalWriter : public StateWriter {
   bool checkpoint(State& state) override {
     auto now = std::chrono::steady_clock::now();
     if (!holds_lock(checkpoint_failures_)) return false;
+    // An operation without an intent waits for no upload, so nothing else would tell it that they fail.
+    if (const std::string why = journal_ == nullptr ? "" : journal_->sync_failure(); !why.empty()) {
+      if (!std::exchange(failed_, true)) checkpoint_failures_.emit({}, diag::JournalWriteFailed, why);
+      return false;
+    }
     if (!schedule_.is_due(now, is_worth_an_upload())) return true;
     schedule_.begin_write(now);
     state.compact();
@@ -118,6 +125,19 @@ class JournalWriter : public StateWriter {
   bool checkpoint_for_command(State& state) override {
     if (!file_.is_remote() || schedule_.is_expedited()) schedule_.hurry();
     return checkpoint(state);
+  }
+
+  bool holds_lock(Diagnostics& diags) override {
+    if (!file_.has_lost_lock()) return true;
+    if (std::exchange(told_lost_lock_, true)) return false;
+    auto report = diags.emit({}, diag::StateLockLost, file_.write_path());
+    if (file_.has_lapsed())
+      report.note({}, "it did not renew its lease in time: the backend was out of reach, or the process was suspended");
+    return false;
+  }
+
+  void note_change(const InstanceAddress& address, std::string_view action) override {
+    file_.note_change(address.to_string(), action);
   }
 
   void begin_transaction() override { file_.begin_transaction(); }
@@ -142,12 +162,6 @@ class JournalWriter : public StateWriter {
     const std::set<std::string> keys = std::exchange(settled_, {});
     const auto is_settled = [&](const UnconfirmedObject& one) { return keys.contains(one.key()); };
     return keys.empty() || file_.forget_unconfirmed(is_settled, diags).has_value();
-  }
-
-  bool holds_lock(Diagnostics& diags) {
-    if (!file_.has_lost_lock()) return true;
-    if (!std::exchange(told_lost_lock_, true)) diags.emit({}, diag::StateLockLost, file_.write_path());
-    return false;
   }
 
   // A growing state that was uploaded at fixed intervals would cost the square of its size. A remote journal has what
@@ -207,7 +221,14 @@ class JournalWriter : public StateWriter {
           FileError ignored;
           journal_->append(record, ignored);
         }
-        diags.emit({}, diag::StateSavedElsewhere, shell_word(path));
+        const bool has_successor = std::ranges::any_of(diags.all(), [](const Diagnostic& d) {
+          return d.kind == diag::StateReplaced.kind || d.kind == diag::StateLockLost.kind;
+        });
+        auto report = diags.emit({}, diag::StateSavedElsewhere, shell_word(path));
+        if (has_successor && file_.is_remote() && journal_ != nullptr)
+          report.help(
+              "do not push it, which would undo the other run; once that has finished, `pravoc apply` in this "
+              "directory recovers the journal");
         return;
       }
       if (first_error.empty()) first_error = error.what;

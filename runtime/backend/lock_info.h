@@ -12,5 +12,7 @@ namespace pravo::runtime {
 std::string format_lock_info(const LockInfo& info, std::string_view path);
 // The fields that can be read; all are empty if the text is something else.
 LockInfo parse_lock_info(std::string_view text);
+// Adds what is known of the holder to `state-locked`.
+void note_holder(Diagnostics::Builder& report, const LockInfo& holder);
 
 }  // namespace pravo::runtime

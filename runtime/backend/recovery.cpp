@@ -9,6 +9,7 @@
 
 #include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/backend/lock_info.h"
 #include "runtime/backend/state_manager.h"
 #include "runtime/backend/unconfirmed.h"
 #include "runtime/state/object_id.h"
@@ -256,13 +257,13 @@ bool StateManager::recover(State& state, Recovery recovery, std::vector<Unconfir
   FileError error;
   const std::vector<LeftJournal> journals = journals_->find(recovery != Recovery::None, error);
   if (const auto alive = std::ranges::find_if(journals, &LeftJournal::alive); alive != journals.end()) {
-    // Only who went past the lock of the state comes here.
-    if (recovery != Recovery::Written) return true;
-    diags.emit({}, diag::StateLocked, write_path())
-        .help(
-            "wait for that run to finish: two runs cannot change the same state concurrently, even with locking "
-            "disabled")
-        .note({}, fmt::format("that run is writing `{}`", alive->name));
+    // Only who went past the lock of the state comes here, or has another lock than that run, or none.
+    if (recovery != Recovery::Written && (!lock_deadline_ || alive->run.id.empty())) return true;
+    auto report = diags.emit({}, diag::StateLocked, write_path());
+    report.help(
+        "wait for that run to finish: two runs cannot change the same state concurrently, even with locking disabled");
+    note_holder(report, alive->run);
+    report.note({}, fmt::format("that run is writing `{}`", alive->name));
     return false;
   }
   if (error.code != 0) {

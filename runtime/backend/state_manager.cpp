@@ -1,6 +1,5 @@
 #include "runtime/backend/state_manager.h"
 
-#include <cctype>
 #include <ctime>
 #include <thread>
 
@@ -10,6 +9,7 @@
 
 #include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/backend/lock_info.h"
 #include "runtime/net/retry.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/utc.h"
@@ -37,13 +37,22 @@ StateManager::StateManager(StateBackend backend) : backend_(std::move(backend)),
 bool StateManager::lock(std::string_view operation, std::chrono::milliseconds timeout, Diagnostics& diags,
                         const std::atomic<int>* stop) {
   set_operation(operation);
-  auto deadline = std::chrono::steady_clock::now() + timeout;
+  const auto start = std::chrono::steady_clock::now();
+  lock_deadline_ = start + timeout;
   for (unsigned attempt = 1;; ++attempt) {
-    const auto [acquired, holder, error] = backend_.lock->try_acquire(
-        {new_uuid(), std::string(operation), user_at_host(), format_utc(std::chrono::system_clock::now())});
+    const auto [acquired, holder, error, may_be_ending] =
+        backend_.lock->try_acquire({new_uuid(), std::string(operation), user_at_host(),
+                                    format_utc(std::chrono::system_clock::now()), backend_.job});
     if (acquired) {
-      if (!holder.id.empty())
-        diags.emit({}, diag::LockLeftBehind, write_path(), holder.who, holder.created, holder.operation);
+      if (holder.id.empty()) return true;
+      auto report = diags.emit({}, diag::LockLeftBehind, write_path(), visible_line(holder.who),
+                               visible_line(holder.created), visible_line(holder.operation));
+      if (is_remote())
+        report.note({},
+                    visible_line(fmt::format("its lease has ended, so this run has taken over the lock; its last sign "
+                                             "of life was at {}",
+                                             holder.renewed)));
+      if (is_remote() && !holder.job.empty()) report.note({}, visible_line("its CI job is " + holder.job));
       return true;
     }
     if (error.code != 0) {
@@ -62,16 +71,11 @@ bool StateManager::lock(std::string_view operation, std::chrono::milliseconds ti
             "state");
       return false;
     }
-    auto now = std::chrono::steady_clock::now();
+    const auto now = std::chrono::steady_clock::now();
+    const auto deadline = may_be_ending ? std::max(*lock_deadline_, start + kLongestWaitForLease) : *lock_deadline_;
     if (now >= deadline || (stop != nullptr && *stop > 0)) {
       auto report = diags.emit({}, diag::StateLocked, write_path());
-      if (!holder.id.empty() && holder.created.empty())
-        report.note({}, visible_line(fmt::format("held by {}, id {}", holder.who, holder.id)));
-      else if (!holder.id.empty())
-        report.note({}, visible_line(fmt::format("held by {} since {} for {}, id {}", holder.who, holder.created,
-                                                 holder.operation, holder.id)));
-      else if (!holder.who.empty() && is_remote())
-        report.note({}, visible_line(fmt::format("held by {} since {}", holder.who, holder.created)));
+      if (!holder.id.empty() || is_remote()) note_holder(report, holder);
       if (!holder.id.empty() && is_remote())
         report.help(
             "wait for that run to finish, or pass `-lock-timeout`; if the run is dead, pass the id to `pravoc "
@@ -85,42 +89,13 @@ bool StateManager::lock(std::string_view operation, std::chrono::milliseconds ti
   }
 }
 
-void StateManager::set_operation(std::string_view operation) {
-  constexpr std::string_view kTerraformPrefix = "OperationType";
-  if (operation.starts_with(kTerraformPrefix)) operation.remove_prefix(kTerraformPrefix.size());
-  operation_.clear();
-  for (const char letter : operation) operation_ += static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-}
-
-void StateManager::begin_transaction() {
-  transaction_ = {};
-  transaction_.status = "running";
-  transaction_.begun = format_utc(std::chrono::system_clock::now());
-}
-
-void StateManager::set_outcome(bool failed, std::string summary) {
-  transaction_.status = failed ? "failed" : "done";
-  transaction_.summary = std::move(summary);
-}
-
-std::vector<Transaction> StateManager::log_with_transaction(uint64_t serial) {
-  // The log is written with every state, so it must not grow without bound.
-  constexpr size_t kMostTransactions = 1000;
-  if (transaction_.begun.empty()) transaction_.begun = format_utc(std::chrono::system_clock::now());
-  if (transaction_.id.empty()) {
-    std::string time = transaction_.begun;
-    std::erase_if(time, [](char separator) { return separator == '-' || separator == ':'; });
-    transaction_.id = fmt::format("{}-{}", time, new_uuid().substr(0, 8));
-  }
-  std::vector<Transaction> log = log_;
-  if (!log.empty() && log.back().id == transaction_.id) log.pop_back();
-  Transaction& entry = log.emplace_back(transaction_);
-  if (entry.operation.empty()) entry.operation = operation_;
-  if (entry.status.empty()) entry.status = "done";
-  entry.who = user_at_host();
-  entry.serial = serial;
-  if (log.size() > kMostTransactions) log.erase(log.begin(), log.end() - kMostTransactions);
-  return log;
+bool StateManager::is_sole_writer(Diagnostics& diags) {
+  if (!is_remote()) return true;
+  // A store that ignores conditions grants the lock to two runs that ask together, and keeps that of the later one.
+  std::thread reader([this] { backend_.lock->read_back(); });
+  const bool is_as_read = backend_.store->is_as_read(diags);
+  reader.join();
+  return is_as_read;
 }
 
 std::string StateManager::encode(const State& state, StateSchemas& schemas) const {
@@ -181,6 +156,9 @@ std::optional<State> StateManager::read_stored(Diagnostics& diags) {
 std::optional<State> StateManager::read(Diagnostics& diags, Recovery recovery,
                                         std::vector<ImportCandidate>* candidates) {
   std::optional<State> state = read_stored(diags);
+  while (state && has_journal() && (recovery == Recovery::InMemory || recovery == Recovery::Written) &&
+         journals_->await_leases(lock_deadline_.value_or(std::chrono::steady_clock::time_point())))
+    state = read_stored(diags);
   std::vector<UnconfirmedObject> unconfirmed;
   if (!state || !recover(*state, recovery, unconfirmed, diags)) return std::nullopt;
   for (UnconfirmedObject& object : unconfirmed) {
@@ -199,6 +177,7 @@ std::unique_ptr<Journal> StateManager::begin_journal(FileError& error, Diagnosti
   header.serial = serial_;
   if (original_) header.digest = sha256_hex(*original_);
   header.who = user_at_host();
+  header.job = backend_.job;
   header.begun = format_utc(std::chrono::system_clock::now());
   Diagnostics ignored;
   return journals_->create(header, error, warnings == nullptr ? ignored : *warnings);
@@ -233,7 +212,9 @@ bool StateManager::write(State& state, StateSchemas& schemas, bool changed, Diag
     return false;
   }
   if (!only_logs) ++state.serial;
-  if (codec().has_transactions()) state.transactions = log_with_transaction(state.serial);
+  if (transaction_.status.empty() && !takes_foreign_log_) note_edits(state, schemas);
+  if (codec().has_transactions() || !(only_logs || takes_foreign_log_))
+    state.transactions = log_with_transaction(state.serial);
   state.terraform_version = kTerraformVersion;
   JournalRecord record;
   record.kind = JournalRecord::Kind::Checkpoint;
@@ -293,7 +274,8 @@ bool StateManager::same_contents(const State& state, StateSchemas& schemas) cons
 bool StateManager::replace(State& state, StateSchemas& schemas, Diagnostics& diags, Journal* journal) {
   const bool same = same_contents(state, schemas);
   carry(parse_unconfirmed(state.unconfirmed));
-  if (!found()) log_ = state.transactions;
+  takes_foreign_log_ = !found();
+  if (takes_foreign_log_) log_ = state.transactions;
   // write() counts one on.
   if (same || !found()) --state.serial;
   if (same) backup_written_ = true;  // there is nothing to keep

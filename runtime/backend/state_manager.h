@@ -30,14 +30,16 @@ class StateManager {
   explicit StateManager(StateBackend backend);
 
   // Takes the lock, trying again until `timeout` has passed. False, after a diagnostic that names the holder.
-  // The wait also ends when `stop` is above 0.
+  // It waits longer for a lease that may be ending. The wait also ends when `stop` is above 0.
   bool lock(std::string_view operation, std::chrono::milliseconds timeout, Diagnostics& diags,
             const std::atomic<int>* stop = nullptr);
   void unlock() { backend_.lock->release(); }
   // False, after an error, if a remote lock may still be there. The destructor unlocks too, but reports nothing.
   bool unlock(Diagnostics& diags) { return backend_.lock->release_or_report(diags); }
   bool has_lost_lock() const { return backend_.lock->is_lost(); }
-  void read_lock_back() const { backend_.lock->read_back(); }
+  bool has_lapsed() const { return backend_.lock->has_lapsed(); }
+  // Before the first change: reads the lock back, and is false after an error if another run has come between.
+  bool is_sole_writer(Diagnostics& diags);
   // Of a remote state. Both return false after an error.
   bool force_unlock(const std::string& id, Diagnostics& diags) { return backend_.lock->force_unlock(id, diags); }
   bool remove(Diagnostics& diags) { return backend_.store->remove(diags); }
@@ -89,11 +91,14 @@ class StateManager {
   // After a read. For a state that moves to another backend: false after an error.
   bool copy_unconfirmed_to(StateManager& target, Diagnostics& diags);
 
-  // The writes between two reads form one transaction, if the codec has transactions. These describe it; the operation
-  // is that of the lock unless it is set.
+  // The writes between two reads form one transaction. These describe it; the operation is that of the lock unless it
+  // is set.
   void set_operation(std::string_view operation);
   void set_outcome(bool failed, std::string summary);
-  // Until the outcome is set, writes record the transaction as running. Then it is recorded even if nothing changed.
+  void set_revision(std::function<Revision()> revision) { revision_ = std::move(revision); }
+  void note_change(std::string address, std::string_view action);
+  // Until the outcome is set, writes record the transaction as running. Then the state of a specification records it
+  // even if nothing changed.
   void begin_transaction();
   // The id of the last transaction that was read or written; empty if there is none.
   std::string last_transaction() const { return log_.empty() ? std::string() : log_.back().id; }
@@ -111,6 +116,7 @@ class StateManager {
   // What a file may hold of a state, or of a record of its journal: the text, encrypted if the state is.
   Result<std::string> sealed(std::string_view text, Cipher::Content content) const;
   bool is_encrypted() const { return backend_.cipher != nullptr; }
+  bool keeps_journal_remotely() const { return has_journal() && is_remote() && !journals_->is_only_local(); }
   bool has_journal() const { return journals_ != nullptr; }
   // After a read: the name of a journal that nobody has recovered; empty if there is none.
   std::string pending_journal() const { return has_journal() ? journals_->pending() : std::string(); }
@@ -134,6 +140,7 @@ class StateManager {
   ImportCandidate import_candidate(UnconfirmedObject object) const;
   bool unchanged(const State& state, StateSchemas& schemas) const;
   std::vector<Transaction> log_with_transaction(uint64_t serial);
+  void note_edits(const State& state, StateSchemas& schemas);
 
   StateBackend backend_;
   std::unique_ptr<JournalStore> local_journals_;
@@ -147,7 +154,10 @@ class StateManager {
   std::vector<Transaction> log_;            // as it is stored
   std::vector<UnconfirmedObject> carried_;  // in State::unconfirmed
   std::string operation_ = "apply";
-  Transaction transaction_;  // without an id until it is written
+  Transaction transaction_;             // without an id until it is written
+  std::function<Revision()> revision_;  // may be empty
+  bool takes_foreign_log_ = false;
+  std::optional<std::chrono::steady_clock::time_point> lock_deadline_;  // once the lock was asked for
 };
 
 // "alice@host" of this process.

@@ -16,7 +16,7 @@ bool StateRecorder::begin(bool changes_objects, bool is_ahead) {
 
 void StateRecorder::finish(const std::string& summary) {
   state_.compact();
-  writer_.set_outcome(diags_.has_errors(), summary);
+  writer_.set_outcome(diags_.has_errors() || broken_, summary);
   writer_.finish(state_, changed_, diags_);
 }
 
@@ -177,7 +177,10 @@ unsigned StateRecorder::forget_objects(const Plan& plan, bool destroys_pending) 
   for (const InstanceChange* change : due)
     if (change->deposed.empty()) forgotten.push_back(change->address);
   inherit_dependencies(state_, forgotten);
-  for (const InstanceChange* change : due) remove(change->address, change->deposed);
+  for (const InstanceChange* change : due) {
+    remove(change->address, change->deposed);
+    note_change(change->address, "forget");
+  }
   return static_cast<unsigned>(due.size());
 }
 

@@ -19,7 +19,10 @@ class StateRecorder {
   bool begin(bool changes_objects, bool is_ahead);
   void finish(const std::string& summary);
   // The state cannot be recorded, so nothing more may start.
-  bool is_broken() const { return broken_; }
+  bool is_broken() { return broken_ = broken_ || !holds_lock(); }
+  bool holds_lock() { return writer_.holds_lock(diags_); }
+  // For the log, which learns of the other changes from after_operation().
+  void note_change(const InstanceAddress& where, std::string_view action) { writer_.note_change(where, action); }
   void set_changed() { changed_ = true; }
   void finish_deployment();
   // The object matches its configuration again.

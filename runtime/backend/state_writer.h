@@ -44,6 +44,10 @@ class StateWriter {
   virtual bool checkpoint(State& state) = 0;
   // Before a local command, which may read the state file as an inventory script does. Otherwise like checkpoint().
   virtual bool checkpoint_for_command(State& state) { return checkpoint(state); }
+  // False, after a diagnostic: the lock is lost, or its lease has lapsed, so start nothing.
+  virtual bool holds_lock(Diagnostics& /*diags*/) { return true; }
+  // For the log: a change that has no result(), such as "import".
+  virtual void note_change(const InstanceAddress& /*address*/, std::string_view /*action*/) {}
   // Before anything else, and before finish(), for the log of transactions.
   virtual void begin_transaction() {}
   virtual void set_outcome(bool /*failed*/, const std::string& /*summary*/) {}

@@ -56,7 +56,7 @@ std::vector<UnconfirmedObject> StateManager::unconfirmed_of(State& state,
   if (error.code != 0) diags.emit({}, diag::StateUnreadable, error.what);
   // The run that was to write the first state was killed: the next one is the state that these belong to.
   if (state.lineage.empty() && !objects.empty()) state.lineage = lineage_ = objects.back().lineage;
-  objects.insert(objects.end(), unwritten.begin(), unwritten.end());
+  add_new(unwritten, objects);
   // Those of other lineages stay: Terraform may have written the first state meanwhile, with a lineage of its own.
   return objects;
 }

@@ -70,6 +70,8 @@ bool has_further_member(const Value& own, const Value& other) {
 
 }  // namespace
 
+bool only_takes_time(std::string_view provider) { return provider.ends_with("/hashicorp/time"); }
+
 std::string_view without_first_version(std::string_view type) {
   if (type.ends_with("_v1")) type.remove_suffix(3);
   return type;
@@ -99,7 +101,7 @@ ObjectKeys ObjectIdentifier::of(const runtime::InstanceChange& change, const Val
   out.name = runtime::conventional_name(object);
   provider::Provider* provider = providers_.unconfigured(out.source);
   if (provider == nullptr) return out;
-  out.is_remote = provider->has_objects() && !out.source.ends_with("/hashicorp/time");
+  out.is_remote = provider->has_objects() && !only_takes_time(out.source);
   const TypeRules& rules = book_.of(&provider->schema(), out.type);
   if (rules.schema != nullptr) out.schema = &rules.schema->block;
   if (rules.unique() == nullptr || !object.is_compound()) return out;

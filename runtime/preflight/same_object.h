@@ -58,4 +58,7 @@ class ObjectIdentifier {
   provider::Registry& providers_;
 };
 
+// A `time_sleep` needs its place in the order, as a remote object does, but exists only in the state.
+bool only_takes_time(std::string_view provider);
+
 }  // namespace pravo::preflight

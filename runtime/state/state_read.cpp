@@ -37,6 +37,8 @@ class StateParser {
         state.unconfirmed = read_optional_text(reader_);
       else if (key == "pravo_applies")
         state.applies = parse_apply_records(read_optional_text(reader_));
+      else if (key == "pravo_log")
+        state.transactions = parse_log(read_optional_text(reader_));
       else if (key == "outputs")
         read_outputs(state);
       else if (key == "resources")

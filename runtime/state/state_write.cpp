@@ -273,6 +273,9 @@ void write_state(Writer& w, const State& state, StateSchemas& schemas) {
   w.member("lineage", state.lineage);
   if (!state.unconfirmed.empty()) w.member("pravo_unconfirmed", state.unconfirmed);
   if (const std::string text = format_apply_records(state.applies); !text.empty()) w.member("pravo_applies", text);
+  // A specification keeps its log in its own format.
+  if (!state.transactions.empty() && state.addresses == &terraform_addresses())
+    w.member("pravo_log", format_log(state.transactions));
   w.key("outputs");
   w.open('{');
   for (const auto& [name, output] : state.outputs) {

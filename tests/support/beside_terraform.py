@@ -43,8 +43,8 @@ def skip_without_terraform(what):
 
 
 def without_hidden_record(text):
-    """Terraform drops this member when it writes a state."""
-    return re.sub(r',\s*"pravo_hidden": "(\\.|[^"\\])*"', "", text)
+    """Terraform drops these members when it writes a state."""
+    return re.sub(r',\s*"pravo_(hidden|log)": "(\\.|[^"\\])*"', "", text)
 
 
 def state_of(path, ignored=()):

@@ -108,6 +108,11 @@ class Fixture:
         self.s3.delete_object(Bucket=BUCKET, Key=self.key(state) + ".tflock")
 
 
+class UnlockedFixture(Fixture):
+    lock_outlives_holder = False
+    locking = {}
+
+
 class DynamoFixture(Fixture):
     locking = {"dynamodb_table": TABLE}
 

@@ -89,6 +89,12 @@ class Run:
     def has_ended(self):
         return self.process.poll() is not None
 
+    def awaited_id(self):
+        """That of the run for whose sign of life this one waits, or None."""
+        text = os.pread(self.log.fileno(), 1 << 20, 0).decode()
+        found = re.findall(r"for\s+a\s+sign\s+of\s+life\s.*?\(id\s+(\S+)\)", text, re.S)
+        return found[-1] if found else None
+
     def finish(self, code=0):
         """With None, any exit code will do."""
         if self.result is None:
@@ -187,11 +193,11 @@ class BackendCase(unittest.TestCase):
         return {attributes["id"]: address for address, attributes in instances(self.stored())
                 if address.startswith("ledger_object.")}
 
-    def hold(self, checkout, *arguments):
-        """Starts an apply, and returns it once it waits in GATE."""
+    def hold(self, checkout, *arguments, lease="18s"):
+        """Starts an apply, and returns it once it waits in GATE. A short lease spares contenders a long wait."""
         for name in ("held", "go"):
             (checkout.path / name).unlink(missing_ok=True)
-        run = checkout.start("apply", "-auto-approve", *arguments, HOLD="1")
+        run = checkout.start("apply", "-auto-approve", *arguments, HOLD="1", PRAVO_LEASE_DURATION=lease)
         self.addCleanup(run.kill)
         self.addCleanup(self.open_gate, checkout)
         wait_until(lambda: (checkout.path / "held").exists() or run.has_ended(), "the apply reaches the gate")
@@ -217,10 +223,11 @@ class BackendCase(unittest.TestCase):
         return result
 
     def after_kill(self, checkout, *arguments, code=0):
-        """Runs a command, after removing the lock of a dead run if one is in its way."""
-        if not self.fixture.lock_outlives_holder:
-            return checkout.run(*arguments, "-lock-timeout=60s", code=code)
-        run = checkout.start(*arguments)
+        """Runs a command, and uses `force-unlock` if the lock or the lease of a dead run is in its way."""
+        run = checkout.start(*arguments, *["-lock-timeout=60s"] * (not self.fixture.lock_outlives_holder))
+        wait_until(lambda: run.has_ended() or run.awaited_id(), "the run ends or waits")
+        if not run.has_ended():
+            checkout.run("force-unlock", "-force", run.awaited_id(), code=None)
         if "state-locked" not in run.finish(None).diagnostics("error"):
             return run.finish(code)
         checkout.run("force-unlock", "-force", run.result.lock_id)

@@ -40,8 +40,11 @@ class SideBlobs final : public SideStore {
   Status put(const std::string& name, std::string_view data) override { return blob(name).overwrite(data); }
 
   Status remove(std::span<const std::string> names) override {
-    return remove_each(names, [&](const std::string& name) { return blob(name).remove(""); });
+    for (const std::string& name : names)
+      if (Status failure = blob(name).remove("")) return failure;
+    return std::nullopt;
   }
+  bool removes_singly() const override { return true; }
 
  private:
   Blob blob(const std::string& name) const { return {account_, fmt::format("/{}/{}{}", container_, prefix_, name)}; }
@@ -88,6 +91,7 @@ class StateBlob final : public Client {
   Status remove() override { return blob_.remove(held_lease()); }
 
   bool has_lock() const override { return true; }
+  std::vector<std::string> lasting_locks() const override { return {"file"}; }
 
   Outcome<LockAttempt> lock(const LockInfo& info) override {
     set_lease(info.id, false);
@@ -99,6 +103,19 @@ class StateBlob final : public Client {
       return attempt;
     }
     return LockAttempt{};
+  }
+
+  // The service releases a blob's lease only for its id, so a newer lock is safe.
+  Outcome<LockAttempt> lock_over(const LockInfo& former, const LockInfo& info) override {
+    if (former.id != info.id) {
+      if (Status failure = blob_.release(former.id); failure && !is_conflict(failure)) return *failure;
+      return lock(info);
+    }
+    Outcome<BlobStatus> found = blob_.status(info.id);
+    if (found.failure) return *found.failure;
+    found.value.metadata[kLockEntry] = to_base64(runtime::format_lock_info(info, path_));
+    if (Status failure = blob_.set_metadata(std::move(found.value.metadata), {"", info.id}).failure) return *failure;
+    return LockAttempt{true, {}};
   }
 
   Outcome<bool> holds_lock() override { return has_lease(held_lease()); }

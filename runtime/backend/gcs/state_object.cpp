@@ -33,8 +33,11 @@ class SideObjects final : public SideStore {
   }
 
   Status remove(std::span<const std::string> names) override {
-    return remove_each(names, [&](const std::string& name) { return bucket_.remove(prefix_ + name, ""); });
+    for (const std::string& name : names)
+      if (Status failure = bucket_.remove(prefix_ + name, "")) return failure;
+    return std::nullopt;
   }
+  bool removes_singly() const override { return true; }
 
  private:
   Bucket& bucket_;
@@ -59,6 +62,7 @@ class StateObject final : public Client {
   Status remove() override { return bucket_.remove(state_, ""); }
 
   bool has_lock() const override { return true; }
+  std::vector<std::string> lasting_locks() const override { return {"file"}; }
 
   Outcome<LockAttempt> lock(const LockInfo& info) override {
     const std::lock_guard guard(mutex_);
@@ -75,6 +79,21 @@ class StateObject final : public Client {
       return is_own(*found.value) ? acquired(found.value->info.id) : LockAttempt{false, found.value->info};
     }
     return LockAttempt{};
+  }
+
+  Outcome<LockAttempt> lock_over(const LockInfo& former, const LockInfo& info) override {
+    const Outcome<std::optional<FoundLock>> found = find_lock();
+    if (found.failure) return *found.failure;
+    if (found.value && found.value->info.lease == former.lease) {
+      const std::lock_guard guard(mutex_);
+      own_id_ = info.id;
+      generation_.clear();
+      const Outcome<std::string> written =
+          bucket_.write(lock_, runtime::format_lock_info(info, bucket_.describe(lock_)), found.value->info.id);
+      if (!written.failure) return acquired(written.value);
+      if (written.failure->kind != Failure::Kind::Conflict) return *written.failure;
+    }
+    return lock(info);
   }
 
   Outcome<bool> holds_lock() override {

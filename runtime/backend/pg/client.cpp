@@ -177,6 +177,8 @@ class PgClient final : public Client {
     return attempt;
   }
 
+  bool describes_holder() const override { return false; }
+
   Outcome<bool> holds_lock() override {
     const std::lock_guard guard(workspace_.mutex);
     if (locked_session_ != 0 && locked_session_ == connection_.session()) connection_.run({"SELECT"});

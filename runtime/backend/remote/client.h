@@ -57,6 +57,14 @@ class Client {
   // A Conflict, which says why, if the state is not locked or the lock has another id.
   virtual Status force_unlock(const std::string& id) = 0;
 
+  // A word for each of its locks that stays until it is removed. One that ends with a session proves nobody's death.
+  virtual std::vector<std::string> lasting_locks() const { return {}; }
+  // Whether holder() gives back what lock() was given.
+  virtual bool describes_holder() const { return true; }
+  // As lock(), but a lasting lock with the lease of `former` is replaced, on condition that it is still that one. With
+  // equal ids it is this client's own.
+  virtual Outcome<LockAttempt> lock_over(const LockInfo& /*former*/, const LockInfo& info) { return lock(info); }
+
   // The id of a lock that stays after a run could not store its state. Empty if it is released even then.
   virtual std::string id_of_kept_lock() const { return {}; }
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <llvm/ADT/StringRef.h>
 
+#include "runtime/state/state.h"
 #include "runtime/support/parallel.h"
 
 namespace pravo::remote {
@@ -34,6 +35,15 @@ Segments find_segments(std::vector<std::string> names) {
     out[name.substr(kSegmentPrefix.size(), name.size() - around)].push_back(std::move(name));
   }
   return out;
+}
+
+std::string new_run_id(std::string begun, const LeaseName* lease) {
+  std::erase_if(begun, [](char separator) { return separator == '-' || separator == ':'; });
+  return begun + '-' + runtime::new_uuid().substr(0, 8) + (lease == nullptr ? "" : '-' + lease->text());
+}
+
+std::optional<LeaseName> lease_of_run(std::string_view run) {
+  return LeaseName::parse(llvm::StringRef(run).split('-').second.split('-').second);
 }
 
 Outcome<std::string> download_journal(SideStore& store, const RetryPolicy& retries,
@@ -74,11 +84,14 @@ bool SegmentMirror::upload(std::string_view records, uint64_t position, runtime:
   if (!failure) {
     runtime::FileError ignored;  // without it a later recovery only repeats more
     runtime::write_file_atomic(run_.progress_file, std::to_string(position), {.durable = false}, ignored);
-    return true;
+    const std::string rival = first && run_.find_rival ? run_.find_rival() : "";
+    if (!rival.empty()) error = {EIO, fmt::format("another run has begun `{}` at the same time; use a lock", rival)};
+    return rival.empty();
   }
   if (first && failure->kind != Failure::Kind::Transient) {
     run_.segments.clear();
     refusal_.set(failure->what);
+    run_.on_refusal();
     return true;
   }
   error = {EIO, failure->what};
@@ -87,7 +100,7 @@ bool SegmentMirror::upload(std::string_view records, uint64_t position, runtime:
 
 void SegmentMirror::remove() {
   // What stays ends in a checkpoint, by which the next run knows that the state has all of it.
-  if (!run_.segments.empty()) with_retries(retries_, [&] { return store_.remove(run_.segments); });
+  remove_with_retries(store_, retries_, run_.segments);
 }
 
 }  // namespace pravo::remote

@@ -9,12 +9,17 @@
 
 #include "runtime/backend/journal.h"
 #include "runtime/backend/remote/client.h"
+#include "runtime/backend/remote/lease.h"
 
 namespace pravo::remote {
 
 // The names of each run's segments, in order, by the id of the run.
 using Segments = std::map<std::string, std::vector<std::string>>;
 Segments find_segments(std::vector<std::string> names);
+
+// "TIME-RANDOM-LEASE", so runs sort by their start. A journal that stays on its machine has no lease.
+std::string new_run_id(std::string begun, const LeaseName* lease);
+std::optional<LeaseName> lease_of_run(std::string_view run);
 
 // The text of the journal. Segments that were removed meanwhile are left out.
 Outcome<std::string> download_journal(SideStore& store, const RetryPolicy& retries,
@@ -38,6 +43,8 @@ class SegmentMirror final : public runtime::JournalMirror {
     std::string header;  // each segment starts with it, so that any of them can be read without the others
     std::vector<std::string> segments;
     std::string progress_file;  // gets the length of the journal that is uploaded
+    std::function<void()> on_refusal{};
+    std::function<std::string()> find_rival{};  // after the first upload; may be empty
   };
 
   SegmentMirror(SideStore& store, const RetryPolicy& retries, MirrorRefusal& refusal, Run run)

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <ranges>
 #include <set>
+#include <thread>
 #include <utility>
 
 #include <fmt/format.h>
@@ -26,12 +28,6 @@ constexpr const char* kUnconfirmedObject = "unconfirmed";
 
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n') + 1); }
 
-// Runs sort by their start.
-std::string new_run_id(std::string begun) {
-  std::erase_if(begun, [](char separator) { return separator == '-' || separator == ':'; });
-  return begun + "-" + runtime::new_uuid().substr(0, 8);
-}
-
 }  // namespace
 
 void RemoteJournals::refresh() {
@@ -42,7 +38,18 @@ void RemoteJournals::refresh() {
   list_failure_ = names.failure;
   if (names.failure && names.failure->kind != Failure::Kind::Transient) refusal_.set(names.failure->what);
   has_unconfirmed_ = std::ranges::count(names.value, kUnconfirmedObject) > 0;
+  leases_ = names.value;
+  std::erase_if(leases_, [](const std::string& name) { return !name.starts_with("lease-"); });
   segments_ = find_segments(std::move(names.value));
+  known_runs_.insert_range(std::views::keys(segments_));
+}
+
+std::string RemoteJournals::newcomer() {
+  SideStore* store = side_store();
+  if (store == nullptr) return {};
+  for (const auto& [run, names] : find_segments(with_retries(lock_.retries(), [&] { return store->list(); }).value))
+    if (!known_runs_.contains(run)) return "journal-" + run;
+  return {};
 }
 
 SideStore* RemoteJournals::side_store() {
@@ -94,6 +101,51 @@ bool RemoteJournals::read_text(const std::string& run, std::optional<std::string
   return true;
 }
 
+std::optional<LeaseName> RemoteJournals::open_lease(const std::string& run) const {
+  std::optional<LeaseName> lease = lease_of_run(run);
+  if (std::error_code ignored; !lease || !segments_.contains(run) || ended_runs_.contains(run) ||
+                               lock_.is_settled_by_lock(*lease) || fs::exists(local_path(run), ignored))
+    return std::nullopt;
+  return lease;
+}
+
+LockInfo RemoteJournals::describe_run(const std::string& run, const LeaseName& lease) {
+  std::string ignored;
+  const std::string first = download_journal(*side_store(), lock_.retries(), {segments_.at(run).front()}).value;
+  const runtime::JournalHeader header =
+      runtime::parse_journal(first_line(first), ignored).value_or(runtime::JournalContents()).header;
+  return {lease.id, "OperationTypeApply", header.who, header.begun};
+}
+
+bool RemoteJournals::await_leases(std::chrono::steady_clock::time_point deadline) {
+  using Verdict = LeaseWatch::Verdict;
+  using Clock = std::chrono::steady_clock;
+  const std::atomic<int>* stop = lock_.retries().outage->stop;
+  const auto may_wait = [stop](Clock::time_point end) { return Clock::now() < end && (stop == nullptr || *stop == 0); };
+  // Several leases are watched at the same time, so that their waits do not add up.
+  for (const auto& [run, segments] : segments_)
+    if (const std::optional<LeaseName> lease = open_lease(run); lease && segments_.size() > 1) {
+      LockInfo other = describe_run(run, *lease);
+      lock_.poll(*lease, other);
+    }
+  for (const auto& [run, segments] : segments_) {
+    const std::optional<LeaseName> lease = open_lease(run);
+    if (!lease || (live_runs_.contains(run) && !may_wait(deadline)) || lock_.holder()) continue;
+    const RetryPolicy waiting{.longest_pause = lease->interval() / 10};
+    if (live_runs_.contains(run)) std::this_thread::sleep_for(waiting.longest_pause);
+    LockInfo& other = live_runs_[run] = describe_run(run, *lease);
+    const Clock::time_point latest = Clock::now() + runtime::kLongestWaitForLease;
+    Verdict verdict = Verdict::Silent;
+    for (unsigned looks = 1; (verdict = lock_.poll(*lease, other)) == Verdict::Silent && may_wait(latest); ++looks)
+      waiting.pause(looks);
+    if (verdict == Verdict::Ended) mark_as_ended(*side_store(), *lease);
+    // A role that may not read the lease may not read the journal either, and leaves it alone.
+    if (verdict == Verdict::Ended || verdict == Verdict::Unreadable) ended_runs_.insert(run);
+    return true;
+  }
+  return false;
+}
+
 std::vector<LeftJournal> RemoteJournals::find(bool whole, FileError& error) {
   side_store();
   if (list_failure_ && list_failure_->kind == Failure::Kind::Transient) {
@@ -107,6 +159,8 @@ std::vector<LeftJournal> RemoteJournals::find(bool whole, FileError& error) {
     std::optional<std::string> local = runtime::read_dead_journal(local_path(run), journal.alive, error);
     // A local file that is not locked shows that its run is dead, whoever holds the state's lock.
     journal.alive |= is_another_running && !local && segments_.contains(run);
+    journal.alive |= whole && open_lease(run).has_value();
+    if (const auto live = live_runs_.find(run); journal.alive && live != live_runs_.end()) journal.run = live->second;
     if (error.code != 0) return {};
     if (!journal.alive && (whole || !segments_.contains(run)) &&
         !read_text(run, std::move(local), journal.text, error)) {
@@ -130,8 +184,15 @@ std::unique_ptr<Journal> RemoteJournals::mirrored(std::unique_ptr<Journal> journ
                                                   std::string header) {
   SideStore* store = side_store();
   if (journal == nullptr || store == nullptr) return journal;
-  SegmentMirror::Run copy{run, std::move(header), {}, progress_path(run)};
+  SegmentMirror::Run copy{run, std::move(header), {}, progress_path(run), [this] { lock_.forgo_lease(); }};
+  known_runs_.insert(run);
+  // Of two runs without a lock that start together, at least one sees the other once its own journal is there.
+  if (!lock_.is_held()) copy.find_rival = [this] { return newcomer(); };
   if (auto node = segments_.extract(run)) copy.segments = std::move(node.mapped());
+  // The lease of a dead run goes with its journal.
+  if (const std::optional<LeaseName> lease = lease_of_run(run);
+      lease && !copy.segments.empty() && std::ranges::contains(leases_, lease->object()))
+    copy.segments.insert(copy.segments.begin(), lease->object());
   journal->set_mirror(std::make_unique<SegmentMirror>(*store, lock_.retries(), refusal_, std::move(copy)));
   return journal;
 }
@@ -152,7 +213,9 @@ std::unique_ptr<Journal> RemoteJournals::create(const runtime::JournalHeader& he
   for (fs::directory_iterator it(directory_.path(), ignored), end; !ignored && it != end; it.increment(ignored))
     if (it->path().extension() == ".uploaded" && !fs::exists(local_path(it->path().stem()), ignored))
       fs::remove(it->path(), ignored);
-  const std::string run = new_run_id(header.begun);
+  if (is_only_local()) lock_.forgo_lease();
+  const LockInfo own{runtime::new_uuid(), "OperationTypeApply", header.who, header.begun, header.job};
+  const std::string run = new_run_id(header.begun, is_only_local() ? nullptr : &lock_.lease_for_journal(own));
   return mirrored(Journal::create(local_path(run), header, 0600, error), run, runtime::format_journal_header(header));
 }
 
@@ -223,11 +286,10 @@ Status RemoteJournals::remove_all() {
   fs::remove_all(directory_.path(), ignored);
   refresh();  // a recovery may have failed to remove its journal
   SideStore* store = side_store();
-  std::vector<std::string> names;
+  std::vector<std::string> names = leases_;
   for (const auto& [run, segments] : segments_) names.insert(names.end(), segments.begin(), segments.end());
   if (has_unconfirmed_) names.emplace_back(kUnconfirmedObject);
-  if (store == nullptr || names.empty()) return std::nullopt;
-  return with_retries(lock_.retries(), [&] { return store->remove(names); });
+  return store == nullptr ? std::nullopt : remove_with_retries(*store, lock_.retries(), names);
 }
 
 }  // namespace pravo::remote

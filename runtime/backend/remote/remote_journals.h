@@ -2,6 +2,7 @@
 // place for one, so that another machine can recover from it (docs/decisions/remote-journal.md).
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -23,10 +24,13 @@ class RemoteJournals final : public runtime::JournalStore {
 
   // Lists what lies beside the state. It may run on another thread while the state is read.
   void refresh();
+  // The name of a journal that another run has begun since then; empty if there is none, or that cannot be told.
+  std::string newcomer();
   // With the state.
   Status remove_all();
 
   std::vector<runtime::LeftJournal> find(bool whole, FileError& error) override;
+  bool await_leases(std::chrono::steady_clock::time_point deadline) override;
   std::string pending() override;
   std::unique_ptr<runtime::Journal> create(const runtime::JournalHeader& header, FileError& error,
                                            Diagnostics& diags) override;
@@ -46,6 +50,9 @@ class RemoteJournals final : public runtime::JournalStore {
   std::string local_path(const std::string& run) const { return directory_.path() + "/" + run + ".journal"; }
   std::string progress_path(const std::string& run) const { return directory_.path() + "/" + run + ".uploaded"; }
   std::vector<std::string> runs() const;
+  // The lease of a run of which neither a local file nor a lock says that it is over.
+  std::optional<LeaseName> open_lease(const std::string& run) const;
+  LockInfo describe_run(const std::string& run, const LeaseName& lease);
   std::string run_of(const runtime::LeftJournal& journal) const;
   std::string journal_name(const std::string& run) const;
   bool read_text(const std::string& run, std::optional<std::string> local, std::string& text, FileError& error);
@@ -57,7 +64,11 @@ class RemoteJournals final : public runtime::JournalStore {
   bool listed_ = false;
   Status list_failure_;
   Segments segments_;
-  bool has_unconfirmed_ = false;  // remotely
+  std::vector<std::string> leases_;            // the names of their objects
+  std::set<std::string> known_runs_;           // those of the list, and its own
+  std::set<std::string> ended_runs_;           // by their leases
+  std::map<std::string, LockInfo> live_runs_;  // likewise
+  bool has_unconfirmed_ = false;               // remotely
   // What this role may list, but not read.
   std::set<std::string> hidden_runs_;
   bool hides_unconfirmed_ = false;

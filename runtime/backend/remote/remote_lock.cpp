@@ -1,5 +1,6 @@
 #include "runtime/backend/remote/remote_lock.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <utility>
 
@@ -7,16 +8,36 @@
 
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/remote.h"
+#include "runtime/backend/remote/journal_segments.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::remote {
 
 runtime::StateLock::Attempt RemoteLock::try_acquire(const LockInfo& info) {
   if (!client_->has_lock()) return {true, {}, {}};
+  Attempt attempt = request(info, nullptr);
+  const std::optional<LeaseName> lease = LeaseName::parse(attempt.other.lease);
+  if (!lease || client_->side_store() == nullptr) return attempt;
+  const LeaseWatch::Verdict verdict = poll(*lease, attempt.other);
+  attempt.may_be_ending = verdict == LeaseWatch::Verdict::Silent;
+  if (verdict != LeaseWatch::Verdict::Ended) return attempt;
+  Attempt takeover = request(info, &attempt.other);
+  // Another contender may have been faster.
+  takeover.may_be_ending = takeover.other.lease != attempt.other.lease;
+  if (!takeover.acquired) return takeover;
+  if (end_lease(lease->id)) taken_over_ = attempt.other;
+  takeover.other = std::move(attempt.other);
+  return takeover;
+}
+
+runtime::StateLock::Attempt RemoteLock::request(const LockInfo& info, const LockInfo* former) {
+  const Moment begun = Moment::now();
+  LeaseName lease{info.id, lease_duration_, client_->lasting_locks()};
   info_ = info;
+  if (client_->side_store() != nullptr && client_->describes_holder()) info_.lease = lease.text();
   bool uncertain = false;
   const Outcome<LockAttempt> attempt = with_retries(retries_, [&] {
-    Outcome<LockAttempt> one = client_->lock(info);
+    Outcome<LockAttempt> one = former == nullptr ? client_->lock(info_) : client_->lock_over(*former, info_);
     uncertain |= one.failure && one.failure->kind == Failure::Kind::Transient;
     return one;
   });
@@ -32,12 +53,74 @@ runtime::StateLock::Attempt RemoteLock::try_acquire(const LockInfo& info) {
   held_ = true;
   lost_ = stopping_ = false;
   watcher_ = std::thread([this] { watch(); });
+  if (!info_.lease.empty()) begin_lease(std::move(lease), info_, begun);
   return {true, {}, {}};
+}
+
+void RemoteLock::begin_lease(LeaseName name, LockInfo run, Moment begun) {
+  // The lease's thread may call forgo_lease().
+  const std::lock_guard guard(description_mutex_);
+  lease_ = std::make_unique<Lease>(*client_->side_store(), std::move(name), std::move(run), begun,
+                                   [this] { forgo_lease(); });
+}
+
+const LeaseName& RemoteLock::lease_for_journal(LockInfo run) {
+  if (LeaseName name{run.id, lease_duration_}; !lease_) begin_lease(std::move(name), std::move(run), Moment::now());
+  return lease_->name();
+}
+
+void RemoteLock::forgo_lease() {
+  const std::lock_guard guard(description_mutex_);
+  if (!lease_) return;
+  if (held_ && !info_.lease.empty() && !lease_->name().locks.empty()) {
+    LockInfo plain = info_;
+    plain.lease.clear();
+    if (!with_retries(retries_, [&] { return client_->holds_lock(); }).value ||
+        !with_retries(retries_, [&] { return client_->lock_over(info_, plain); }).value.acquired)
+      return;
+    info_ = std::move(plain);
+  }
+  lease_->cancel();
+}
+
+bool RemoteLock::is_settled_by_lock(const LeaseName& lease) const {
+  const std::vector<std::string> locks = client_->lasting_locks();
+  return (lease_ && lease_->name().id == lease.id) || std::ranges::find_first_of(locks, lease.locks) != locks.end();
+}
+
+LeaseWatch::Verdict RemoteLock::poll(const LeaseName& lease, LockInfo& run) {
+  LeaseWatch& watch = watches_.try_emplace(lease.id, lease).first->second;
+  const LeaseWatch::Verdict verdict = watch.poll(*client_->side_store());
+  run.renewed = watch.run().renewed.empty() ? run.created : watch.run().renewed;
+  if (run.job.empty()) run.job = watch.run().job;
+  if (const auto& notice = retries_.outage->notice;
+      notice && verdict == LeaseWatch::Verdict::Silent && watch.should_tell())
+    notice(runtime::visible_line(fmt::format("waiting up to {} s for a sign of life from the run of {} (id {})",
+                                             lease.duration.count(), run.who, run.id)));
+  return verdict;
+}
+
+// True if that run has left a journal, whose recovery then need not wait, and removes the lease.
+bool RemoteLock::end_lease(const std::string& id) {
+  SideStore* store = client_->side_store();
+  if (store == nullptr) return false;
+  const std::vector<std::string> names = with_retries(retries_, [&] { return store->list(); }).value;
+  for (const auto& [run, segments] : find_segments(names))
+    if (const std::optional<LeaseName> lease = lease_of_run(run); lease && lease->id == id)
+      return !with_retries(retries_, [&] { return mark_as_ended(*store, *lease); });
+  for (const std::string& name : names)
+    if (name.starts_with("lease-" + id + '-')) store->remove({&name, 1});
+  return false;
+}
+
+Outcome<bool> RemoteLock::holds_lock() {
+  const std::lock_guard guard(description_mutex_);
+  return client_->holds_lock();
 }
 
 void RemoteLock::ask_store() {
   // No answer is no evidence: the next write asks again.
-  const Outcome<bool> holds = client_->holds_lock();
+  const Outcome<bool> holds = holds_lock();
   if (!holds.failure && !holds.value) lost_ = true;
 }
 
@@ -62,13 +145,24 @@ void RemoteLock::stop_watching() {
 
 Status RemoteLock::confirm() {
   if (!held_) return std::nullopt;
-  const Outcome<bool> holds = with_retries(retries_, [&] { return client_->holds_lock(); });
+  const Outcome<bool> holds = with_retries(retries_, [&] { return holds_lock(); });
   if (holds.failure || holds.value) return holds.failure;
   lost_ = true;
   stop_watching();
+  const std::lock_guard guard(description_mutex_);
   const Outcome<LockAttempt> again = with_retries(retries_, [&] { return client_->lock(info_); });
   if (again.failure || again.value.acquired) return again.failure;
   return Failure{Failure::Kind::Conflict, "another run holds the lock"};
+}
+
+// A plan recovers a journal only in memory. Terraform does not read it, so the lock must go on keeping Terraform out.
+bool RemoteLock::restore_dead_lock() {
+  std::optional<LockInfo> dead = std::exchange(taken_over_, std::nullopt);
+  if (!dead || info_.lease.empty() || !end_lease(LeaseName::parse(dead->lease)->id)) return false;
+  dead->id = LeaseName::parse(dead->lease)->id;
+  dead->renewed.clear();
+  return !client_->lasting_locks().empty() &&
+         with_retries(retries_, [&] { return client_->lock_over(info_, *dead); }).value.acquired;
 }
 
 void RemoteLock::release() {
@@ -77,8 +171,15 @@ void RemoteLock::release() {
 }
 
 bool RemoteLock::release_or_report(Diagnostics& diags) {
+  if (lease_) {
+    lease_->stop();
+    const std::string id = lease_->name().id;
+    lease_.reset();
+    if (is_superseded_) end_lease(id);
+  }
   if (!std::exchange(held_, false)) return true;
   stop_watching();
+  if (restore_dead_lock()) return true;
   if (const std::string id = client_->id_of_kept_lock(); is_outdated_ && !id.empty()) {
     diags.emit({}, diag::StateUnlockFailed, "the lock stays, so that no run starts from the outdated state")
         .help(info_.operation == "migration"
@@ -106,6 +207,7 @@ std::optional<LockInfo> RemoteLock::holder() const {
 bool RemoteLock::force_unlock(const std::string& id, Diagnostics& diags) {
   Status failure = Failure{Failure::Kind::Permanent, "this backend configuration has no lock"};
   bool uncertain = false;
+  const std::optional<LockInfo> before = client_->side_store() == nullptr ? std::nullopt : holder();
   if (client_->has_lock())
     failure = with_retries(retries_, [&] {
       Status one = client_->force_unlock(id);
@@ -113,7 +215,13 @@ bool RemoteLock::force_unlock(const std::string& id, Diagnostics& diags) {
       return one;
     });
   // The attempt whose reply was lost has removed it.
-  if (!failure || (uncertain && failure->kind == Failure::Kind::Conflict && !holder())) return true;
+  if (!failure || (uncertain && failure->kind == Failure::Kind::Conflict && !holder())) {
+    if (const std::optional<LeaseName> lease = LeaseName::parse(before.value_or(LockInfo()).lease))
+      end_lease(lease->id);
+    return true;
+  }
+  // Its lock has ended, or it had none, but its journal is still there.
+  if ((failure->kind == Failure::Kind::Conflict || !client_->has_lock()) && end_lease(id)) return true;
   diags.emit({}, diag::CannotUnlock, client_->name(), runtime::visible_line(failure->what));
   return false;
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <thread>
 
+#include <fmt/format.h>
+
 #include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/remote/remote_journals.h"
@@ -34,7 +36,24 @@ class RemoteStore final : public runtime::StateStore {
       return std::nullopt;
     }
     base_ = std::move(stored.value);
+    read_at_ = Moment::now();
     return base_.data && !base_.data->empty() ? std::make_shared<const std::string>(*base_.data) : nullptr;
+  }
+
+  bool is_as_read(Diagnostics& diags) override {
+    if (client_.side_store() == nullptr) return true;
+    if (const std::string other = journals_.newcomer(); !other.empty()) {
+      diags.emit({}, diag::StateLocked, name_)
+          .note({}, fmt::format("that run has begun to write `{}` since this one read the state", other))
+          .help("nothing was changed; wait for that run to finish, and give both runs the same lock");
+      return false;
+    }
+    // Under a lock, a download of the whole state is worth it only if a run with another lock can have come and gone.
+    if (lock_.is_held() && read_at_.age() < std::chrono::seconds(10)) return true;
+    const Outcome<Stored> now = get();
+    if (now.failure || is_own(now.value.data)) return true;
+    diags.emit({}, diag::StateReplaced, name_).help("nothing was changed; run the command again");
+    return false;
   }
 
   bool write(Contents contents, const std::string* previous, Diagnostics& diags) override {
@@ -50,6 +69,7 @@ class RemoteStore final : public runtime::StateStore {
     Status failure = lock_.confirm();
     if (failure && failure->kind == Failure::Kind::Conflict) {
       diags.emit({}, diag::StateLockLost, name_);
+      lock_.set_superseded();
       return false;
     }
     if (!failure) failure = put(std::move(data));
@@ -58,6 +78,7 @@ class RemoteStore final : public runtime::StateStore {
       diags.emit({}, diag::StateReplaced, name_);
     else if (failure)
       diags.emit({}, diag::StateWriteFailed, failure->what);
+    if (failure && failure->kind == Failure::Kind::Conflict) lock_.set_superseded();
     lock_.set_outdated(failure && failure->kind != Failure::Kind::Conflict);
     return !failure;
   }
@@ -110,6 +131,7 @@ class RemoteStore final : public runtime::StateStore {
   const std::string backup_;
   RemoteJournals journals_;
   Stored base_;
+  Moment read_at_ = Moment::now();
   std::optional<std::string> uncertain_;  // of a write that failed, but may have arrived
 };
 
@@ -117,7 +139,7 @@ class RemoteStore final : public runtime::StateStore {
 
 runtime::StateBackend remote_state(std::shared_ptr<Backend> backend, const std::string& workspace,
                                    const RemoteOptions& options) {
-  auto lock = std::make_unique<RemoteLock>(std::move(backend), workspace, options.outage);
+  auto lock = std::make_unique<RemoteLock>(std::move(backend), workspace, options.outage, options.lease_duration);
   auto store = std::make_unique<RemoteStore>(*lock, options);
   return {std::move(lock), std::move(store), options.codec};
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "runtime/backend/remote/client.h"
+#include "runtime/backend/remote/lease.h"
 
 namespace pravo::remote {
 
@@ -15,6 +16,7 @@ struct RemoteOptions {
   std::vector<std::string> spare_directories{};  // for when that is not writable
   std::string backup{};                          // a local file that gets the previous state; empty: none
   std::shared_ptr<Outage> outage = std::make_shared<Outage>();
+  std::chrono::seconds lease_duration = kDefaultLeaseDuration;
 };
 
 runtime::StateBackend remote_state(std::shared_ptr<Backend> backend, const std::string& workspace,

@@ -17,17 +17,21 @@ Outcome<std::vector<std::string>> side_names(Outcome<std::vector<std::string>> k
   return keys;
 }
 
-Status remove_each(std::span<const std::string> names, llvm::function_ref<Status(const std::string&)> remove_one) {
+Status remove_with_retries(SideStore& store, const RetryPolicy& retries, std::span<const std::string> names) {
   constexpr size_t kAtOnce = 16;
   if (names.empty()) return std::nullopt;
+  const auto remove = [&](std::span<const std::string> some) {
+    return with_retries(retries, [&] { return store.remove(some); });
+  };
+  if (!store.removes_singly()) return remove(names);
   Status first_failure;
   std::atomic<bool> has_failed = false;
   install::run_parallel(names.size() - 1, kAtOnce, [&](size_t i) {
     if (has_failed) return;
-    if (Status failure = remove_one(names[i]); failure && !has_failed.exchange(true))
+    if (Status failure = remove(names.subspan(i, 1)); failure && !has_failed.exchange(true))
       first_failure = std::move(failure);
   });
-  return has_failed ? first_failure : remove_one(names.back());
+  return has_failed ? first_failure : remove(names.last(1));
 }
 
 }  // namespace pravo::remote

@@ -7,8 +7,6 @@
 #include <string_view>
 #include <vector>
 
-#include <llvm/ADT/STLFunctionalExtras.h>
-
 #include "runtime/net/retry.h"
 
 namespace pravo::remote {
@@ -23,12 +21,14 @@ class SideStore {
   // The last name goes last, since the last segment of a journal tells that the state has all of them. A name that does
   // not exist is no failure.
   virtual Status remove(std::span<const std::string> names) = 0;
+  // Whether remove() takes a request for each name.
+  virtual bool removes_singly() const { return false; }
 };
 
 // The result of SideStore::list(), from the keys that start with `prefix`.
 Outcome<std::vector<std::string>> side_names(Outcome<std::vector<std::string>> keys, std::string_view prefix);
 
-// SideStore::remove() for a store that deletes one object in each request.
-Status remove_each(std::span<const std::string> names, llvm::function_ref<Status(const std::string&)> remove_one);
+// SideStore::remove(), in which each request is repeated by itself.
+Status remove_with_retries(SideStore& store, const RetryPolicy& retries, std::span<const std::string> names);
 
 }  // namespace pravo::remote

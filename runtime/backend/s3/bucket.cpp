@@ -160,11 +160,15 @@ Status Bucket::require_absent(const std::string& key) {
   return now.failure && now.failure->kind == Failure::Kind::Transient ? now.failure : std::nullopt;
 }
 
+Outcome<WebResponse> Bucket::put_if(const std::string& key, std::string_view data, aws::Fields headers,
+                                    const std::string& condition, std::string_view value) {
+  headers[condition] = value;
+  return send_put(key, data, headers);
+}
+
 Outcome<std::string> Bucket::create(const std::string& key, std::string_view data, const aws::Fields& headers) {
   if (Status taken = require_absent(key)) return *taken;
-  aws::Fields conditional = headers;
-  conditional["if-none-match"] = "*";
-  const Outcome<WebResponse> response = send_put(key, data, conditional);
+  const Outcome<WebResponse> response = put_if(key, data, headers, "if-none-match", "*");
   Outcome<std::string> etag = etag_of(response, key);
   if (etag.failure && is_not_implemented(response))
     etag.failure->what += "; `use_lockfile` needs a store with conditional writes";
@@ -173,11 +177,6 @@ Outcome<std::string> Bucket::create(const std::string& key, std::string_view dat
 
 Outcome<std::string> Bucket::replace(const std::string& key, std::string_view data, const aws::Fields& headers,
                                      const std::optional<std::string>& base, const std::string& etag) {
-  const auto put_if = [&](const std::string& condition, std::string_view value) {
-    aws::Fields conditional = headers;
-    conditional[condition] = value;
-    return send_put(key, data, conditional);
-  };
   const auto require_base = [&](bool with_etag) -> Status {
     const Outcome<std::optional<Object>> now = get(key);
     if (now.failure) return now.failure;
@@ -186,14 +185,14 @@ Outcome<std::string> Bucket::replace(const std::string& key, std::string_view da
   };
   if (!base && !lacks_if_none_match_) {
     if (Status taken = require_absent(key)) return *taken;
-    const Outcome<WebResponse> response = put_if("if-none-match", "*");
+    const Outcome<WebResponse> response = put_if(key, data, headers, "if-none-match", "*");
     if (!is_not_implemented(response)) return etag_of(response, key);
     lacks_if_none_match_ = true;
   }
   if (base && !etag.empty() && !lacks_if_match_) {
     // Some stores want the ETag without its quotes, and a versioned bucket of Ceph refuses both forms.
     for (const std::string_view form : {std::string_view(etag), trim(etag, "\"")}) {
-      const Outcome<WebResponse> response = put_if("if-match", form);
+      const Outcome<WebResponse> response = put_if(key, data, headers, "if-match", form);
       if (is_not_implemented(response)) break;
       if (response.failure || response.value.status != 412) return etag_of(response, key);
       if (Status changed = require_base(/*with_etag=*/true)) return *changed;
@@ -202,6 +201,25 @@ Outcome<std::string> Bucket::replace(const std::string& key, std::string_view da
   }
   if (Status changed = require_base(/*with_etag=*/false)) return *changed;
   return put(key, data, headers);
+}
+
+Status Bucket::replace_atomically(const std::string& key, std::string_view data, const aws::Fields& headers,
+                                  const Object& seen) {
+  const Failure refusal{Failure::Kind::Conflict, fmt::format("cannot replace `{}` on a condition", url(key))};
+  if (seen.etag.empty()) return refusal;
+  // Two writes of the same text, which a store that obeys conditions refuses.
+  for (const auto& [condition, value] : {std::pair{"if-none-match", "*"}, {"if-match", R"("0")"}}) {
+    if (session_->is_amazon_s3()) break;
+    const Outcome<WebResponse> probe = put_if(key, seen.data, headers, condition, value);
+    if (!probe.failure && probe.value.status == 412) continue;
+    const Status failure = is_not_implemented(probe) ? std::nullopt : etag_of(probe, key).failure;
+    return failure && failure->kind == Failure::Kind::Transient ? *failure : refusal;
+  }
+  for (const std::string_view form : {std::string_view(seen.etag), trim(seen.etag, "\"")}) {
+    const Outcome<WebResponse> response = put_if(key, data, headers, "if-match", form);
+    if (response.failure || response.value.status != 412) return etag_of(response, key).failure;
+  }
+  return refusal;
 }
 
 Status Bucket::remove(const std::string& key) {

@@ -52,6 +52,9 @@ class Bucket {
   // A Conflict unless the object is still `base`, which has `etag`. On a store without conditions it compares first.
   Outcome<std::string> replace(const std::string& key, std::string_view data, const aws::Fields& headers,
                                const std::optional<std::string>& base, const std::string& etag);
+  // As replace(), but only on a store that proves to obey conditions. On any other it is a Conflict.
+  Status replace_atomically(const std::string& key, std::string_view data, const aws::Fields& headers,
+                            const Object& seen);
 
   // An object that does not exist is no failure.
   Status remove(const std::string& key);
@@ -63,6 +66,8 @@ class Bucket {
   aws::Request request(std::string method, const std::string& key) const;
   Outcome<std::optional<Object>> get_version(const std::string& key, const std::string& version);
   Outcome<WebResponse> send_put(const std::string& key, std::string_view data, const aws::Fields& headers);
+  Outcome<WebResponse> put_if(const std::string& key, std::string_view data, aws::Fields headers,
+                              const std::string& condition, std::string_view value);
   Outcome<std::string> etag_of(const Outcome<WebResponse>& response, const std::string& key) const;
   Failure failure(const WebResponse& response, std::string_view verb, std::string_view key) const;
   Status require_absent(const std::string& key);

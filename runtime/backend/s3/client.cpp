@@ -130,6 +130,15 @@ class ObjectClient final : public Client {
 
   bool has_lock() const override { return locks_.exist(); }
   Outcome<LockAttempt> lock(const LockInfo& info) override { return locks_.lock(info); }
+  Outcome<LockAttempt> lock_over(const LockInfo& former, const LockInfo& info) override {
+    return locks_.lock(info, former);
+  }
+  std::vector<std::string> lasting_locks() const override {
+    std::vector<std::string> out;
+    if (options_.use_lockfile) out.emplace_back("file");
+    if (has_table()) out.push_back("table" + digest_of(options_.table).substr(0, 8));
+    return out;
+  }
   Outcome<bool> holds_lock() override { return locks_.holds_lock(); }
   Status unlock() override { return locks_.unlock(); }
   Outcome<std::optional<LockInfo>> holder() override { return locks_.holder(); }
@@ -146,7 +155,14 @@ class ObjectClient final : public Client {
     return places;
   }
 
-  // A mismatch is transient, since another run may be between its two writes.
+  // Another run may be between its two writes, but not for long. One with `use_lockfile` never writes the digest.
+  Failure::Kind kind_of_mismatch() {
+    const std::lock_guard guard(mutex_);
+    const auto now = std::chrono::steady_clock::now();
+    if (!mismatch_since_) mismatch_since_ = now;
+    return now - *mismatch_since_ < std::chrono::seconds(10) ? Failure::Kind::Transient : Failure::Kind::Permanent;
+  }
+
   Status check_digest(const std::optional<Object>& object, const std::string& recorded) {
     if (!object && recorded.empty()) return std::nullopt;
     if (!object)
@@ -160,7 +176,7 @@ class ObjectClient final : public Client {
       return std::nullopt;
     }
     if (!is_unfinished_write(*object, actual, recorded))
-      return Failure{Failure::Kind::Transient,
+      return Failure{kind_of_mismatch(),
                      fmt::format("`{}` does not match the digest in {}; if the object is the right state, set the "
                                  "item's `Digest` to {}",
                                  name(), digest_.name(), actual)};
@@ -181,6 +197,7 @@ class ObjectClient final : public Client {
   void set_possible_digests(std::vector<std::string> digests) {
     const std::lock_guard guard(mutex_);
     possible_digests_ = std::move(digests);
+    mismatch_since_.reset();
   }
 
   void add_possible_digest(const std::string& digest) {
@@ -200,6 +217,7 @@ class ObjectClient final : public Client {
   Locks locks_;
   SideObjects side_;
   std::mutex mutex_;
+  std::optional<std::chrono::steady_clock::time_point> mismatch_since_;
   std::vector<std::string> possible_digests_;  // what the table may hold; several after a write without an answer
 };
 

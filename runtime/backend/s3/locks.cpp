@@ -20,6 +20,11 @@ class LockObject final : public LockPlace {
   Outcome<std::optional<Object>> read() override { return bucket_.get(key_); }
   Status remove(const Object& seen) override { return bucket_.remove_unchanged(key_, seen); }
 
+  Status replace(const Object& seen, const std::string& info, bool is_own) override {
+    return is_own ? bucket_.replace(key_, info, headers_, seen.data, seen.etag).failure
+                  : bucket_.replace_atomically(key_, info, headers_, seen);
+  }
+
   // It is read first, because many stores ignore the condition of a DELETE.
   Status release(const std::string& info) override {
     const Outcome<std::optional<Object>> seen = read();
@@ -39,6 +44,9 @@ class LockItem final : public LockPlace {
 
   Status create(const std::string& info) override { return item_.put_over(info, {}); }
   Status remove(const Object& seen) override { return item_.remove_if(seen.data); }
+  Status replace(const Object& seen, const std::string& info, bool /*is_own*/) override {
+    return item_.put_over(info, {&seen.data, 1});
+  }
   Status release(const std::string& info) override { return item_.remove_if(info); }
 
   Outcome<std::optional<Object>> read() override {
@@ -51,7 +59,7 @@ class LockItem final : public LockPlace {
   const Item item_;
 };
 
-Outcome<LockAttempt> take(LockPlace& place, const std::string& info) {
+Outcome<LockAttempt> take(LockPlace& place, const std::string& info, const LockInfo& former, bool is_own) {
   // The holder may let go between the two requests.
   constexpr int kRounds = 3;
   for (int round = 0; round < kRounds; ++round) {
@@ -60,7 +68,12 @@ Outcome<LockAttempt> take(LockPlace& place, const std::string& info) {
     if (failure->kind != Failure::Kind::Conflict) return *failure;
     const Outcome<std::optional<Object>> seen = place.read();
     if (seen.failure) return *seen.failure;
-    if (seen.value) return LockAttempt{seen.value->data == info, runtime::parse_lock_info(seen.value->data)};
+    if (!seen.value) continue;
+    LockAttempt attempt{seen.value->data == info, runtime::parse_lock_info(seen.value->data)};
+    if (former.lease.empty() || attempt.holder.lease != former.lease) return attempt;
+    const Status replaced = place.replace(*seen.value, info, is_own);
+    if (replaced && replaced->kind != Failure::Kind::Conflict) return *replaced;
+    if (!replaced || round + 1 == kRounds) return LockAttempt{!replaced, std::move(attempt.holder)};
   }
   return LockAttempt();
 }
@@ -103,14 +116,14 @@ Status Locks::release_first(size_t count) {
   return first_failure(failures);
 }
 
-Outcome<LockAttempt> Locks::lock(const LockInfo& info) {
+Outcome<LockAttempt> Locks::lock(const LockInfo& info, const LockInfo& former) {
   const std::string text = runtime::format_lock_info(info, path_);
   {
     const std::lock_guard guard(mutex_);
     info_ = text;
   }
   for (size_t i = 0; i < places_.size(); ++i) {
-    Outcome<LockAttempt> attempt = take(*places_[i], text);
+    Outcome<LockAttempt> attempt = take(*places_[i], text, former, former.id == info.id);
     if (!attempt.failure && attempt.value.acquired) continue;
     // After a transient failure the caller tries again or unlocks.
     if (attempt.failure && attempt.failure->kind == Failure::Kind::Transient) return attempt;

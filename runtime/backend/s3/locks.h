@@ -21,6 +21,8 @@ class LockPlace {
   // A Conflict if it is taken.
   virtual Status create(const std::string& info) = 0;
   virtual Outcome<std::optional<Object>> read() = 0;
+  // A Conflict unless it still holds what read() gave. Another run's lock is replaced only in one atomic step.
+  virtual Status replace(const Object& seen, const std::string& info, bool is_own) = 0;
   // Removes what read() gave, but not a newer lock.
   virtual Status remove(const Object& seen) = 0;
   // Removes the lock only if it holds `info`.
@@ -41,7 +43,7 @@ class Locks {
   // As far as is known without a request.
   bool is_held() const { return held_; }
 
-  Outcome<LockAttempt> lock(const LockInfo& info);
+  Outcome<LockAttempt> lock(const LockInfo& info, const LockInfo& former = {});
   Outcome<bool> holds_lock();
   Status unlock();
   Outcome<std::optional<LockInfo>> holder();

@@ -132,6 +132,7 @@ void Provisioners::provision(TaskId task) {
     with_.reporter.secrets().add(config);
     (connection ? call->connection : call->config) = config.without_deep_marks();
   }
+  if (!with_.state.holds_lock()) return end(false);
   if (!remote) with_.state.checkpoint_for_command();
   if (with_.context.observer != nullptr) with_.context.observer->provisioning({provisioning.address, call->type, {}});
   auto output = std::make_shared<OutputQueue>(*this, provisioning.address, *call);

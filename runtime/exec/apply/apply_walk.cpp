@@ -13,6 +13,7 @@
 #include "runtime/exec/core/intents.h"
 #include "runtime/exec/providers/server_variables.h"
 #include "runtime/plan/object_parts.h"
+#include "runtime/preflight/same_object.h"
 
 namespace pravo::runtime {
 
@@ -66,8 +67,14 @@ void ApplyWalk::apply(ObjectsByAddress outside_changes) {
       plan_.is_ahead || context_.tags_are_new || context_.applies.deployment != plan_.prior.applies.deployment ||
       (plan_.review.defaulted && !std::ranges::includes(*plan_.review.defaulted, plan_.prior.applies.defaulted));
   if (!state_.begin(!only_looks_ && changes_objects(plan_), is_ahead)) return;
-  for (const InstanceChange& change : plan_.changes)
+  for (const InstanceChange& change : plan_.changes) {
     if (change.is_import()) ++result_.imported;
+    if (change.is_import() || change.has_moved())
+      state_.note_change(change.address, change.is_import() ? "import" : "move");
+    if (const auto earlier =
+            change.has_moved() ? plan_.addresses().parse_instance(change.previous_address) : std::nullopt)
+      state_.note_change(*earlier, "move");
+  }
   result_.forgotten += state_.forget_objects(plan_, /*destroys_pending=*/true);
   take_plan();
   switch (plan_.mode) {
@@ -97,7 +104,7 @@ void ApplyWalk::apply_changes() {
   run();
   if (!repairs_.empty()) check_users_of_repairs();
   for (const auto& [name, planned] : planned_)
-    if (!planned.bound && !diags_.has_errors() && !result_.interrupted)
+    if (!planned.bound && !diags_.has_errors() && !result_.interrupted && !state_.is_broken())
       diags_.emit({}, diag::GoneFromConfig, name).address(name);
   // Other roots may read this one even if it has no object. A specification stores its state with each transaction.
   if (plan_.prior.lineage.empty() && !diags_.has_errors() && !traits_of(context_.program).path_addresses)
@@ -354,7 +361,10 @@ Step<> ApplyWalk::run_managed(TaskId id, Planned& planned) {
                                  : PlannedName();
   if (place != nullptr && planned_name.kind != PlannedName::Kind::Unspecified)
     planned_name.facts = facts_of_create(info, type.block, config, *place);
-  std::optional<StateWriter::Ticket> intent = state_.note_intent(*provider, change.address, {}, action, planned_name);
+  std::optional<StateWriter::Ticket> intent =
+      preflight::only_takes_time(info.provider_address)
+          ? 0
+          : state_.note_intent(*provider, change.address, {}, action, planned_name);
   if (!intent) return Halt::Failed;
   const InstanceObject* recorded = replace ? nullptr : state_.object(change.address);
   planned.write_only = digests_.record(change, type.block, config, recorded == nullptr ? "" : recorded->write_only);
@@ -444,7 +454,8 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
     // The provider says that an object which it failed to update is gone.
     state_.remove(change.address);
   }
-  if (create && output.unanswered) state_.note_unconfirmed(change.address);
+  if (create && output.unanswered && !preflight::only_takes_time(info.provider_address))
+    state_.note_unconfirmed(change.address);
   planned.needless = !create && !output.called && value.equals_raw(change.before);
   if (good && create && Provisioners::runs_on_create(info))
     return provisioners_.run_created(id, value, [this, id, &planned, value, since](bool provisioned) {

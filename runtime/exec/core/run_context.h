@@ -111,6 +111,14 @@ struct RunContext {
   bool stopping() const { return stop != nullptr && stop->load() > 0; }
 };
 
+// The lines of the configuration that differ from the commit of the last apply.
+struct Edits {
+  std::string commit;
+  // The first such line of an expression; an invalid range if there is none.
+  std::function<SourceRange(SourceRange, bool may_span_lines)> first_in;
+  std::map<uint32_t, SourceRange> assignments{};  // of the root variables that are set, by NameId
+};
+
 struct PlanOptions {
   PlanKind kind;
   bool refresh = true;
@@ -126,6 +134,8 @@ struct PlanOptions {
   ReadScope reading = ReadScope::All;
   IncrementalRound* incremental = nullptr;  // null: there is no cache of no-ops
   std::optional<TargetAddress> explained;   // for Plan::explanations
+  std::vector<InstanceChange> known_drift;  // that the prior state has taken in already
+  std::optional<Edits> edits;               // nothing: they are not known
   std::string explained_output;             // its address
   DestroyPolicy policy;
   std::string dropped_tag;  // of a specification: a tag that the last apply had, and this run has not

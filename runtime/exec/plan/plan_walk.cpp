@@ -239,6 +239,7 @@ void PlanWalk::finish() {
   plan.preflight = std::move(preflight);
   std::erase_if(plan.server_variables, [&](const auto& entry) { return sets_server_[entry.first]; });
   if (Adoptions* adoptions = source_.adoptions()) adoptions->finish(plan);
+  if (!options_.known_drift.empty()) plan.drift = options_.known_drift;
   if (!is_interrupted()) explain_changes(parts_, plan);
   if (goes_on()) plan_rereads(parts_, plan);
   if (goes_on() && resources_.sends_write_only()) trace_ephemeral_inputs(parts_, plan);

@@ -65,27 +65,6 @@ void read_check_record(JsonReader& reader, CheckRecord& record) {
   });
 }
 
-void read_transaction(JsonReader& reader, Transaction& transaction) {
-  read_members(reader, [&](std::string_view key) {
-    if (key == "id")
-      transaction.id = read_text(reader);
-    else if (key == "operation")
-      transaction.operation = read_text(reader);
-    else if (key == "status")
-      transaction.status = read_text(reader);
-    else if (key == "who")
-      transaction.who = read_text(reader);
-    else if (key == "begun")
-      transaction.begun = read_text(reader);
-    else if (key == "serial")
-      transaction.serial = read_count(reader);
-    else if (key == "summary")
-      transaction.summary = read_text(reader);
-    else
-      refuse_unknown_field(reader);
-  });
-}
-
 void read_recorded_tag(JsonReader& reader, RecordedTag& tag) {
   read_members(reader, [&](std::string_view key) {
     if (key == "name")
@@ -154,7 +133,8 @@ class SpecificationStateReader {
 
   bool read_file_of_state(const BundledFile& file) {
     if (file.name == kOutputsFile) return read_output_values(without_byte_order_mark(file.text));
-    if (file.name == kTransactionsFile) return read_cue_file(file, [&](JsonReader& reader) { read_log(reader); });
+    if (file.name == kTransactionsFile)
+      return read_cue_file(file, [&](JsonReader& reader) { read_log(reader, read_hidden_comment(file.text)); });
     if (!file.name.starts_with(kRecordFolder)) return refuse(file.name, "no such file is part of the state format");
     return read_cue_file(file,
                          [&](JsonReader& reader) { read_record(reader, read_hidden_comment(file.text), state_); });
@@ -215,10 +195,15 @@ class SpecificationStateReader {
     });
   }
 
-  void read_log(JsonReader& reader) {
+  void read_log(JsonReader& reader, HiddenRecords details) {
     read_members(reader, [&](std::string_view key) {
       if (key != "transactions") return refuse_unknown_field(reader);
-      read_elements(reader, [&] { read_transaction(reader, state_.transactions.emplace_back()); });
+      read_elements(reader, [&] {
+        Transaction& one = state_.transactions.emplace_back();
+        read_transaction(reader, one, refuse_unknown_field);
+        JsonReader of_details(details[one.id]);
+        read_transaction(of_details, one);
+      });
     });
   }
 

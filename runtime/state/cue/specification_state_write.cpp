@@ -73,18 +73,6 @@ std::string output_values_json(const State& state) {
   return outputs.object();
 }
 
-std::string transaction_json(const Transaction& transaction) {
-  JsonMembers members;
-  members.text("id", transaction.id);
-  members.text("operation", transaction.operation);
-  members.text("status", transaction.status);
-  members.text("who", transaction.who);
-  members.text("begun", transaction.begun);
-  members.count("serial", transaction.serial);
-  members.optional_text("summary", transaction.summary);
-  return members.object();
-}
-
 }  // namespace
 
 void write_specification_state(const State& state, StateSchemas& schemas, TextSink sink) {
@@ -103,8 +91,15 @@ void write_specification_state(const State& state, StateSchemas& schemas, TextSi
   out += '\n';
   begin_bundled_file(out, kTransactionsFile);
   JsonMembers log;
-  log.raw("transactions", json_list(state.transactions, transaction_json));
+  log.raw("transactions", json_list(state.transactions, [](const Transaction& one) {
+            return format_transaction(one, TransactionParts::Summary);
+          }));
   append_cue_file(out, log.object());
+  // Older releases refuse an unknown field, but skip a comment.
+  HiddenRecords details;
+  for (const Transaction& one : state.transactions)
+    details[one.id] = format_transaction(one, TransactionParts::Details);
+  append_hidden_comment(out, details);
   for (const StateResource* resource : resources) {
     begin_bundled_file(out, record_file_name(resource->address.name));
     append_record(out, *resource, schemas.find(*resource));

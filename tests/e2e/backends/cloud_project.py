@@ -76,6 +76,7 @@ class CloudProject(GuardedProject):
     def paused_apply(self, program=PRAVOC):
         """An apply of the value "paused" that holds the lock until the block ends."""
         command = ": > started; until [ -e resume ]; do sleep 0.05; done"
+        self.environment["PRAVO_LEASE_DURATION"] = "18s"  # as in BackendCase.hold()
         process = self.start(*APPLY, "-var=value=paused", f"-var=command={command}", program=program)
         try:
             wait_until(lambda: (self.path / "started").exists() or process.poll() is not None, "the apply pauses")

@@ -138,15 +138,16 @@ class Contract(contract_repository.RepositoryContract):
         self.assertEqual((self.real_objects(), self.recorded_objects().keys()), (objects, objects.keys()))
 
     def test_the_lock_of_a_killed_run_can_be_removed(self):
-        self.hold(self.deployed(), "-var=release=r2").kill()
+        running = self.hold(self.deployed(), "-var=release=r2")
         other = self.checkout(RELEASE)
+        refused = other.run("plan", code=1)
+        running.kill()
         if self.fixture.name != "pg":  # its locks end with their connection
-            lock = other.run("plan", code=1).lock_id
+            lock = refused.lock_id
             wrong = other.run("force-unlock", "-force", "1234", code=1)
             self.assertEqual(wrong.diagnostics("error"), ["cannot-unlock"], wrong)
-            self.assertEqual(other.run("plan", code=1).lock_id, lock)
             other.run("force-unlock", "-force", lock)
-        other.apply("-var=release=r3", "-lock-timeout=60s")
+        self.after_kill(other, "apply", "-auto-approve", "-var=release=r3")
         self.assertEqual(self.release(), "r3")
 
     def test_a_run_that_is_killed_after_its_write_leaves_a_usable_state(self):
@@ -270,9 +271,7 @@ class Contract(contract_repository.RepositoryContract):
         self.assertEqual(self.release(), "r2")
         self.assertEqual(result.diagnostics("error"), ["state-unlock-failed"], result)
         self.proxy.clear()
-        if self.fixture.lock_outlives_holder:
-            checkout.run("force-unlock", "-force", checkout.run("plan", code=1).lock_id)
-        checkout.run("plan", "-detailed-exitcode", "-var=release=r2", "-lock-timeout=60s")
+        self.after_kill(checkout, "plan", "-detailed-exitcode", "-var=release=r2")
 
     def test_credentials_are_in_no_saved_plan(self):
         """Run.finish() looks for them in the output of every command."""

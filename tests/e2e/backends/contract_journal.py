@@ -42,9 +42,9 @@ class JournalContract(Contract):
     def is_uploaded(self, identifier):
         return any(exchange.reply and mentions(exchange.request, identifier) for exchange in self.proxy.exchanges)
 
-    def killed(self, checkout, uploads=True):
+    def killed(self, checkout, uploads=True, **options):
         """Kills an apply of THREE whose objects only the journal has. Returns them."""
-        running = self.hold(checkout)
+        running = self.hold(checkout, **options)
         objects = self.real_objects()
         if uploads:
             wait_until(lambda: all(map(self.is_uploaded, objects)), "the results are uploaded")
@@ -68,6 +68,14 @@ class JournalContract(Contract):
         self.expect_recovery(self.checkout(THREE), objects)
         later = self.checkout(THREE).run("plan", "-detailed-exitcode")
         self.assertNotRegex(later.output, r"\[(state-recovered|journal-[a-z-]+)\]")
+
+    def test_the_same_command_in_a_new_clone_finishes_a_killed_run(self):
+        objects, _ = self.killed(self.checkout(THREE), lease="6s")
+        self.checkout(THREE).run("plan", *["-lock-timeout=60s"] * (self.fixture.name == "consul"))
+        result = self.checkout(THREE).apply()
+        self.assertEqual("lock-left-behind" in result.diagnostics("warning"), self.fixture.lock_outlives_holder and
+                         self.fixture.name != "consul", result)
+        self.assertEqual((self.real_objects(), self.recorded_objects().keys()), (objects, objects.keys()))
 
     def test_the_uploaded_journal_of_an_encrypted_state_is_encrypted(self):
         module = THREE.replace("part $", "MARKED $") + f"terraform {{\n encryption {{{encryption()}}}\n}}\n"

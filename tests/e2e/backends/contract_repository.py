@@ -134,6 +134,7 @@ class RepositoryContract(BackendCase):
         project.says("init ./...")
         for name in ("changes", "outdated"):
             project.says(f"plan -out=../{name} ./...")
+        project.environment["PRAVO_LEASE_DURATION"] = "6s"
         project.says("apply ../changes", code=-9)
         shutil.rmtree(project.path / "app/.terraform")
         shutil.rmtree(self.top / ".local", ignore_errors=True)

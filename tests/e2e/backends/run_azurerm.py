@@ -82,7 +82,9 @@ class Store(CloudTest):
         with self.once(leases("acquire"), lambda _, serve: serve() and process.kill()):
             process = project.start("plan")
             project.finish(process, False)
-        lock = re.search(UUID, project.fail("plan")).group()
+        with project.start("plan") as waiting:
+            lock = next(found.group() for line in waiting.stdout if (found := re.search(UUID, line)))
+            waiting.terminate()
         self.assertIn(lock, project.fail("force-unlock", "-force", "00000000" + lock[8:]))
         project.fail(*APPLY, "-lock=false", "-var=value=second")
         project.run("force-unlock", "-force", lock)

@@ -160,7 +160,7 @@ def check_terraform(directory: Directory) -> None:
                                '    pravo = { source = "pravo.dev/builtin/pravo" }\n  }\n}\n'
                                'data "remote_outputs" "a" {\n  provider = pravo\n  path = "."\n}\n')
     directory.says("plan", "provider-missing", code=1)
-    directory.says("state log", "state-unsupported", code=1)
+    directory.says("state log", "no-state", code=1)
 
 
 def check_all(temporary: str) -> None:

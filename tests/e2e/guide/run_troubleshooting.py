@@ -17,7 +17,7 @@ from proxy import HttpConnection, Proxy
 from waiting import wait_until
 
 # What the reader copies from the output of the previous command.
-PLACEHOLDERS = {"LOCK_ID": r"\bid\s+([0-9a-f-]{36})", "VPC_ID": r"candidate 1: (vpc-\w+)"}
+PLACEHOLDERS = {"VPC_ID": r"candidate 1: (vpc-\w+)"}
 
 
 class Reader(pages.Reader):
@@ -46,7 +46,7 @@ class Reader(pages.Reader):
 
         self.proxy.after = withhold
         output = self.directory.parent / "apply.out"
-        with self.start(f"exec env {command} > '{output}' 2>&1") as process:
+        with self.start(f"exec env PRAVO_LEASE_DURATION=9s {command} > '{output}' 2>&1") as process:
             try:
                 wait_until(lambda: process.poll() is not None
                            or created.is_set() and "aws_vpc.main: Creating" in output.read_text(), "the apply hangs")

@@ -234,8 +234,8 @@ class Turns(ProjectCase):
             self.assertEqual(self.read(LOCK), lock)
             # Terraform adds this to an object without an identity; pravoc keeps it, but does not add it.
             added = re.compile(r',\s*"identity_schema_version": 0|"serial": \d+' if peer == self.terraform else "^$")
-            # Both drop the record of hidden values.
-            state = re.sub(r',\s*"pravo_hidden": ?"{}"', "", state)
+            # Both drop the record of hidden values, and the log.
+            state = re.sub(r',\s*"pravo_(hidden|log)": ?"(\\.|[^"\\])*"', "", state)
             self.assertEqual(added.sub("", self.state_text()), added.sub("", state))
 
     def test_moving_to_opentofu(self):

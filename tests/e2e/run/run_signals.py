@@ -4,6 +4,7 @@
 import os
 import signal
 import subprocess
+import time
 import unittest
 
 from harness import PRAVOC
@@ -65,6 +66,14 @@ class Signals(ProjectCase):
         os.killpg(run.pid, signal.SIGHUP)
         output = run.communicate(timeout=60)[0]
         self.assertEqual([i.get("status") for i in self.instances("slow")], [None], output)
+
+    def test_a_killed_sleep_is_no_unconfirmed_object(self):
+        run = self.start('resource "time_sleep" "slow" { create_duration = "60s" }')
+        next(line for line in run.stdout if line.startswith("time_sleep.slow: "))
+        time.sleep(0.3)
+        run.kill()
+        run.wait()
+        self.assertNotIn("possibly-created", self.says("plan", "1 to add"))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-// What Git says has changed. Git starts no program that a repository's settings name, and neither writes nor fetches.
+// What Git says has changed.
 #pragma once
 
 #include <map>

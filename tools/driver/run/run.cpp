@@ -10,10 +10,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
-#include "runtime/exec/apply/account_check.h"
-#include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/exec/providers/provider_schemas.h"
-#include "runtime/plan/no_op_invalidation.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/publication.h"
 #include "runtime/support/digest.h"
@@ -36,8 +33,8 @@
 #include "tools/driver/run/plan_review.h"
 #include "tools/driver/run/plan_sources.h"
 #include "tools/driver/run/provider_log.h"
+#include "tools/driver/run/revision.h"
 #include "tools/driver/run/specification_relevance.h"
-#include "tools/driver/run/stored_drift.h"
 #include "tools/driver/run/unconfirmed_creates.h"
 #include "tools/driver/secrets/find_sources.h"
 #include "tools/driver/state/backend_record.h"
@@ -61,12 +58,6 @@ void drop_missing_resource_arguments(Compilation& c) {
 // `import -config` names a root module, but its relative paths still start at the working directory.
 std::string directory_of_paths(const Compilation& compilation, const RunSettings& settings) {
   return compilation.is_specification() ? settings.directory : ".";
-}
-
-// As the backend spells it, since a plan may be applied in another checkout.
-std::string local_state_of(const std::optional<StatePlace>& place, const std::string& workspace) {
-  if (!place || place->remote) return "";
-  return std::filesystem::path(workspace_state_path(place->local, workspace)).lexically_normal();
 }
 
 // Terraform shows these words to whoever waits for the lock.
@@ -261,7 +252,7 @@ bool Run::compile() {
   options.read_variables = purpose_.inputs == nullptr;
   options.revise_inputs = host_.revise_inputs;
   options.examine = [this](Compilation& loaded) { check_chosen_providers(loaded, *providers_, host_.notice); };
-  options.run_passes = !for_saved_plan || any(host_.judged_marks);
+  options.run_passes = !for_saved_plan || !writes_state() || any(host_.judged_marks);
   Compilation& c = *compilation_;
   compile_loaded(c, options, [&] {
     if (purpose_.operation == RunOperation::Import) drop_missing_resource_arguments(c);
@@ -313,6 +304,7 @@ bool Run::open_state() {
   }
   if (!backend) return false;
   state_.emplace(std::move(*backend));
+  if (writes_state() && !host_.backend) state_->set_revision(find_revision(root_directory(), host_.environment));
   schemas_.emplace(*providers_);
 
   runtime::RunContext& context = context_.emplace(make_context(c, workspace_, settings_));
@@ -362,9 +354,14 @@ void Run::record_local_backend() {
 // Lineages do not tell two states apart if both are new, or one is a copy of the other.
 std::string Run::backend_digest() const { return state_->is_remote() ? runtime::sha256_hex(state_->read_path()) : ""; }
 
+// As the backend spells it, since a plan may be applied in another checkout.
+std::string Run::local_state_of(const std::string& workspace) const {
+  if (!place_ || place_->remote) return "";
+  return std::filesystem::path(workspace_state_path(place_->local, workspace)).lexically_normal();
+}
+
 std::string Run::state_digest() const {
-  return runtime::sha256_hex(
-      fmt::format("{}\n{}\n{}", workspace_, backend_digest(), local_state_of(place_, workspace_)));
+  return runtime::sha256_hex(fmt::format("{}\n{}\n{}", workspace_, backend_digest(), local_state_of(workspace_)));
 }
 
 runtime::PlanResult Run::make_plan(runtime::PlanOptions options, runtime::State prior) {
@@ -430,6 +427,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     return {};
   if (!complete_policy(options)) return {};
   options.dropped_tag = tags_.dropped;
+  options.edits = edits_since_last_apply(prior, *compilation_, root_directory());
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
   runtime::PlanResult result = make_plan(options, std::move(prior));
@@ -444,7 +442,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     add_redactions(*result.plan, options, *providers_);
     hide_secrets_of(*result.plan);
     result.plan->backend_digest = backend_digest();
-    result.plan->local_state = local_state_of(place_, workspace_);
+    result.plan->local_state = local_state_of(workspace_);
     result.plan->backend_is_complete = place_ && place_->is_complete;
     if (place_ && options.is<runtime::ChangesPlan>() && count_changes(*result.plan).destroy > 0)
       warn_of_unused_hosted_variables(*place_, workspace_, *compilation_, diags);
@@ -532,74 +530,6 @@ void Run::load_rules_if_valid() {
   Diagnostics earlier = std::exchange(compilation_->diags, {});
   PreflightSettings loaded = load_preflight_for_run(*compilation_, settings_.directory);
   if (!std::exchange(compilation_->diags, std::move(earlier)).has_errors()) preflight_ = std::move(loaded);
-}
-
-bool Run::accept_saved_plan(const SavedPlan& saved) {
-  // Only now is it known whether the configuration accepts a plan that is not encrypted.
-  if (!saved.plain_start.empty() && !runtime::decrypted(saved.plain_start, saved.file, plan_cipher(), diags))
-    return false;
-  const runtime::Plan& plan = saved.plan;
-  if (plan.backend_digest != backend_digest()) {
-    diags.emit({}, diag::PlanOfOtherState)
-        .help("it was made for another backend or workspace; run `pravoc plan` again with this state");
-    return false;
-  }
-  if (plan.local_state != local_state_of(place_, plan.workspace) && settings_.state_path.empty()) {
-    diags.emit({}, diag::PlanOfOtherState)
-        .help(fmt::format("it was made for `{}`; run `pravoc init` with the same `-backend-config`",
-                          printable(plan.local_state)));
-    return false;
-  }
-  const std::optional<runtime::State> current = read_state(runtime::Recovery::Written);
-  warn_of_unconfirmed(unconfirmed_, plan, *state_, diags);
-  refuse_second_creates(unconfirmed_, plan, diags);
-  std::vector<runtime::RootVariable> variables;
-  if (!current || !runtime::check_apply(*context_, *providers_, plan, *current, variables, diags) || !is_safe(plan) ||
-      !satisfies_policies(plan))
-    return false;
-  context_->variables = std::move(variables);
-  context_->hidden_outputs = plan.hidden_outputs;
-  preflight_.mode = settings_.preflight.value_or(plan.preflight.mode);
-  if (preflight_.mode != PreflightMode::Off)
-    add_rules_for_state(*compilation_, settings_.directory, plan.prior, preflight_);
-  runtime::warn_of_diverging_secrets(plan, *context_->order, *providers_, diags);
-  // The warnings come before the changes that they are about.
-  return runtime::check_accounts(*context_, *providers_, plan, diags) && report();
-}
-
-runtime::ApplyRecords Run::records_for(const runtime::Plan& plan) const {
-  const runtime::DeploymentRecord& last = plan.prior.applies.deployment;
-  const bool keeps_deployment = purpose_.operation == RunOperation::Recover ||
-                                (last.is_finished && !plan.applyable() && settings_.deployment.empty());
-  return {keeps_deployment ? last : runtime::DeploymentRecord{settings_.deployment, false, deployment_key_},
-          purpose_.operation == RunOperation::Recover || purpose_.operation == RunOperation::Import
-              ? plan.prior.applies.drift
-              : drift_to_record(plan, context_->order->graph, host_.environment.resolve(settings_.directory))};
-}
-
-runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
-  // Not earlier: with a record, the plan would take the backend for initialized.
-  record_local_backend();
-  // After a refresh, an import or a targeted apply, objects that the earlier tags have made are still there.
-  const bool records_tags = plan.mode == runtime::PlanMode::Normal && (!plan.partial() || !tags_.has_precedent);
-  context_->tags = records_tags ? tags_.given : tags_.stored;
-  context_->tags_are_new = context_->tags != tags_.stored;
-  context_->applies = records_for(plan);
-  context_->applies.write_only_key = write_only_key_.to_store(encryption_.state.get(), plan);
-  const std::unique_ptr<runtime::StateWriter> writer =
-      runtime::make_state_writer(*state_, *schemas_, context_->environment, plan.settled);
-  // A saved plan has no `max_age`, so expiry is left to the next plan.
-  std::optional<runtime::NoOpCache> cache =
-      open_no_op_cache(context_->environment, plan.prior, std::chrono::milliseconds::max(), /*create=*/false);
-  if (cache) report_cache_error(host_, cache->suspend());
-  runtime::ApplyResult result = runtime::apply_plan(*context_, *providers_, plan, *writer, diags);
-  hide_secrets_of(plan);
-  if (cache && result.ok && !is_recovered_) {
-    runtime::invalidate_after_apply(*cache, plan, result.state);
-    report_cache_error(host_, cache->save(result.state.serial));
-  }
-  result.ok = result.ok && conclude_unconfirmed(unconfirmed_, plan, *state_, diags);
-  return result;
 }
 
 }  // namespace pravo::driver

@@ -140,11 +140,13 @@ class Run {
   bool writes_state() const {
     return purpose_.operation != RunOperation::Plan && purpose_.operation != RunOperation::Query;
   }
+  std::string root_directory() const { return host_.environment.resolve(settings_.directory); }
   bool select_workspace();
   bool check_tags(const runtime::State& state);
   void warn_of_default_workspace();
   void annotate_for_specification(runtime::Plan& plan);
   std::string backend_digest() const;
+  std::string local_state_of(const std::string& workspace) const;
   runtime::ApplyRecords records_for(const runtime::Plan& plan) const;
   runtime::PlanResult make_plan(runtime::PlanOptions options, runtime::State prior);
   // False if applying the plan would skip a part of the configuration that pravoc does not implement.

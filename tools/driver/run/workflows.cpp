@@ -126,6 +126,34 @@ std::unique_ptr<runtime::Plan> plan_as_requested(Run& run, const RunRequest& req
   return options ? plan_with_options(run, request, *options) : nullptr;
 }
 
+// A saved plan has no traces, so it is made again from the objects as it has read them.
+std::unique_ptr<runtime::Plan> repeat_saved_plan(Run& run, const RunRequest& request, const runtime::Plan& saved) {
+  std::optional<runtime::PlanOptions> options = plan_options(request, run.addresses(), run.diags);
+  if (!options) return nullptr;
+  options->refresh = false;
+  options->targets = saved.targets;
+  options->excludes = saved.excludes;
+  options->allows_deferral = !saved.deferrals.empty();
+  options->timestamp = saved.created;
+  if (saved.mode == runtime::PlanMode::Destroy) options->kind = runtime::DestroyPlan();
+  for (const runtime::InstanceChange& change : saved.changes)
+    if (change.reason == runtime::ActionReason::ReplaceByRequest) options->replace.push_back(change.address);
+  options->known_drift = saved.drift;
+  runtime::PlanResult result = run.plan(*options, saved.prior.clone());
+  if (!result.ok) return nullptr;
+  for (const runtime::Explanation& one : result.plan->explanations) {
+    const auto planned = std::ranges::find_if(saved.changes, [&](const runtime::InstanceChange& change) {
+      return change.deposed == one.deposed && change.address.to_string() == one.address;
+    });
+    if (planned == saved.changes.end() || planned->action == one.action) continue;
+    run.diags.emit(
+        {}, diag::NothingToExplain, printable(one.address),
+        " that can still be traced; a file or a data source has changed since, so run `why` without `-plan`");
+    return nullptr;
+  }
+  return std::move(result.plan);
+}
+
 std::unique_ptr<runtime::Plan> plan_round(Run& run, const RunRequest& request, Rounds& rounds) {
   if (rounds.number() > 1) run.host().listener.round_started(rounds.number());
   std::unique_ptr<runtime::Plan> plan = plan_with_options(run, request, rounds.options());
@@ -215,7 +243,8 @@ runtime::ApplyResult apply_round(Run& run, const RunRequest& request, const runt
   write_log(runtime::LogLevel::Info,
             fmt::format("applied: {} added, {} changed, {} destroyed", result.added, result.changed, result.destroyed));
   // A transaction that could not be written has no id of its own.
-  if (std::string id = run.state().last_transaction(); id != earlier) run.host().listener.transaction = std::move(id);
+  if (std::string id = run.state().last_transaction(); id != earlier && run.compilation().is_specification())
+    run.host().listener.transaction = std::move(id);
   return result;
 }
 
@@ -312,8 +341,16 @@ std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const Run
 }
 
 bool explain_change(const RunRequest& request, const RunHost& host) {
-  return with_run(request, host, {RunOperation::Plan}, [&](Run& run) {
-    const std::unique_ptr<runtime::Plan> plan = plan_as_requested(run, request);
+  std::optional<SavedPlan> saved;
+  RunRequest planned = request;
+  if (!request.plan_file.empty()) {
+    saved = read_saved_plan(request.plan_file, request.variables, host);
+    if (!saved || !select_planned_environment(saved->plan, host)) return false;
+    if (traits_of(saved->plan.addresses()).takes_tags) planned.tags = saved->plan.tags;
+  }
+  return with_run(planned, host, {.operation = RunOperation::Plan, .saved = saved ? &*saved : nullptr}, [&](Run& run) {
+    const std::unique_ptr<runtime::Plan> plan =
+        saved ? repeat_saved_plan(run, request, saved->plan) : plan_as_requested(run, request);
     if (!plan) return false;
     host.listener.planned(*plan);
     run.report();

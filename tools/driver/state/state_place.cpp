@@ -18,6 +18,7 @@
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/repository/environment_guard.h"
 #include "tools/driver/state/backend_record.h"
+#include "tools/driver/state/ci_job.h"
 #include "tools/driver/state/encryption.h"
 #include "tools/driver/state/environment_backend.h"
 #include "tools/driver/state/hosted_workspaces.h"
@@ -85,6 +86,14 @@ std::optional<runtime::StateBackend> open_remote_state(const StatePlace& place, 
       return std::nullopt;
     }
     remote.outage->timeout = *timeout;
+  }
+  if (const std::string text = place.environment.get("PRAVO_LEASE_DURATION"); !text.empty()) {
+    remote.lease_duration =
+        std::chrono::ceil<std::chrono::seconds>(parse_timeout(text).value_or(std::chrono::seconds(0)));
+    if (remote.lease_duration.count() <= 0 || remote.lease_duration > remote::kLongestLeaseDuration) {
+      diags.emit({}, diag::InvalidBackendSetting, "PRAVO_LEASE_DURATION", "it must be a duration from `1s` to `100s`");
+      return std::nullopt;
+    }
   }
   if (place.specification) remote.codec = &runtime::specification_state_codec();
   remote.local_directory = data_directory(place.environment);
@@ -209,7 +218,11 @@ std::optional<runtime::StateBackend> open_state(const StatePlace& place, const s
         .help("change to the directory of the configuration, or restore its `backend` block");
     return std::nullopt;
   }
-  return (place.remote ? open_remote_state : open_local_state)(place, workspace, options, access, diags);
+  std::optional<runtime::StateBackend> backend =
+      (place.remote ? open_remote_state : open_local_state)(place, workspace, options, access, diags);
+  if (backend) backend->job = ci_job(place.environment);
+  if (backend) backend->actor = ci_actor(place.environment);
+  return backend;
 }
 
 std::string likely_workspace(Compilation& compilation) {

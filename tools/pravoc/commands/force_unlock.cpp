@@ -36,10 +36,11 @@ void unlock_remote(const UnlockOptions& options, runtime::StateManager& state, S
   Diagnostics diags;
   if (state.force_unlock(options.id, diags)) {
     session.out().write("The state is unlocked.\n");
-    session.err().write(
-        session.err().wrap("If the holder was an apply that was killed, it may have created objects that the state "
-                           "lacks. Compare its log with the creates of the next plan.") +
-        "\n");
+    if (!state.keeps_journal_remotely())
+      session.err().write(
+          session.err().wrap("If the holder was an apply that was killed, it may have created objects that the state "
+                             "lacks. Compare its log with the creates of the next plan.") +
+          "\n");
   }
   report_faults(session, diags);
 }

@@ -30,6 +30,8 @@ class RunFlags {
     if (is(RunCommand::Plan)) add_plan_flags();
     if (is(RunCommand::Apply) || is(RunCommand::Destroy)) add_apply_flags();
     if (is(RunCommand::Why))
+      add(kOtherOptions, Handled, value("--plan", "FILE", options_.plan_file, "Explain this saved plan"));
+    if (is(RunCommand::Why))
       command_.add_option("ADDRESS", options_.why, "Resource, instance, module or output (`output.NAME`) to explain")
           ->required();
     if (is(RunCommand::Recover))

@@ -1,4 +1,4 @@
-// Finds why a plan changes something. The earlier configuration is not known, so an edit is inferred from the values.
+// Finds why a plan changes something. Without the commit of the last apply, an edit is inferred from the values.
 #pragma once
 
 #include <functional>

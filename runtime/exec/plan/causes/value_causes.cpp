@@ -106,6 +106,12 @@ class CauseSearch {
     std::vector<ValueRef> path;
   };
 
+  struct Place {
+    SourceRange range;
+    bool is_source;
+    std::vector<ValueRef> path;
+  };
+
   bool is_trigger() const { return changed_.kind == ChangedValue::Kind::Trigger; }
   bool seeks_unknown() const { return changed_.kind == ChangedValue::Kind::Unknown; }
 
@@ -119,12 +125,52 @@ class CauseSearch {
         visit.path.push_back(tracer.step(at).value);
       std::ranges::reverse(visit.path);
       has_source = true;
+      if (with_.options.edits) add_places(visit);
       has_proof |= add_source(visit);
     });
     // Without a source, an unknown part is one that the provider computes.
     is_explained_ &= has_proof || (!has_source && part.after.is_unknown());
     has_unknown_ |= has_source && !part.after.is_wholly_known();
     is_cut_ |= tracer.reached_limit();
+  }
+
+  // Where an edit could have changed this source. A user counts only on one line, since it may hold unrelated parts.
+  void add_places(const Visit& visit) {
+    const auto add = [&](SourceRange range, bool is_source) { places_.push_back({range, is_source, visit.path}); };
+    ValueRef used = visit.step.value;
+    if (const Inst& inst = used.instruction(); inst.kind == OpKind::Variable) {
+      const std::map<uint32_t, SourceRange>& assignments = with_.options.edits->assignments;
+      if (const auto set = assignments.find(inst.payload); set != assignments.end())
+        add(set->second, true);
+      else if (inst.operand_count > 0)
+        add(used.module->body().use_range(used.inst, 0), true);
+    }
+    if (visit.path.empty()) add(changed_.range, true);
+    for (const ValueRef user : llvm::reverse(visit.path)) {
+      const ModuleBody& body = user.module->body();
+      for (uint32_t i = 0; user.module == used.module && i < user.instruction().operand_count; ++i)
+        if (body.operand(user.inst, i) == used.inst && is_used_part(user, i, visit))
+          add(body.use_range(user.inst, i), used.key() == visit.step.value.key());
+      used = user;
+    }
+  }
+
+  // Two arguments of a block may have one constant.
+  bool is_used_part(ValueRef user, uint32_t operand, const Visit& visit) const {
+    const std::string attribute = visit.difference.part.attribute();
+    return user.key() != visit.difference.value.key() || user.instruction().kind != OpKind::Object ||
+           attribute.empty() || program_.text(user.module->body().fields(user.inst)[operand]) == attribute;
+  }
+
+  // One for each line.
+  std::vector<Place> edited_places() const {
+    std::vector<Place> out;
+    std::set<std::string> lines;
+    for (const Place& place : places_)
+      if (const SourceRange line = with_.options.edits->first_in(place.range, place.is_source);
+          line.valid() && lines.insert(with_.context.locate(line)).second)
+        out.push_back({line, place.is_source, place.path});
+    return out;
   }
 
   // These return whether the source accounts for the difference.
@@ -309,13 +355,22 @@ class CauseSearch {
   }
 
   CauseLink with_candidates() const {
+    const std::vector<Place> edits = edited_places();
     CauseLink out = observed_.size() == 1 ? upstream_of(observed_.front()) : CauseLink();
     out.ends_summary = true;
+    if (!edits.empty() && observed_.empty()) {
+      for (const Place& edit : edits)
+        out.steps.push_back(
+            {edit.range, fmt::format("an edit since the last apply, of commit {}", with_.options.edits->commit)});
+      if (edits.size() == 1) add_passages(edits.front().path, out);
+      return out;
+    }
     out.is_certain = false;
     out.is_unknown = observed_.empty() && inputs_.empty();
     out.other_candidates.clear();
-    out.steps.insert(out.steps.begin(), {changed_.range, fmt::format("{} {}; candidates: {}", changed_.name,
-                                                                     observation(), candidate_list(candidates()))});
+    out.steps.insert(out.steps.begin(),
+                     {changed_.range, fmt::format("{} {}; candidates: {}", changed_.name, observation(),
+                                                  candidate_list(candidates(edits)))});
     std::optional<std::vector<ValueRef>> users;
     for (const std::vector<CauseSource>* sources : {&observed_, &inputs_}) {
       for (const CauseSource& source : *sources) {
@@ -338,7 +393,7 @@ class CauseSearch {
     return "differs from the state";
   }
 
-  std::vector<std::string> candidates() const {
+  std::vector<std::string> candidates(const std::vector<Place>& edits) const {
     std::vector<std::string> out;
     add_candidate_labels(observed_, "changed dependencies", out);
     add_candidate_labels(inputs_, "inputs", out);
@@ -346,7 +401,7 @@ class CauseSearch {
     if (is_explained_ && !out.empty()) return out;
     // A targeted, failed or refresh-only apply may have recorded it.
     if (has_unchanged_dependency_) out.emplace_back("an earlier change of a dependency");
-    out.emplace_back("an edit");
+    out.push_back(edits.empty() ? "an edit" : "the edit at " + with_.context.locate(edits.front().range));
     if (changed_.kind == ChangedValue::Kind::Argument) out.emplace_back("a value that the provider read");
     return out;
   }
@@ -368,7 +423,8 @@ class CauseSearch {
   size_t limit_;
   std::vector<CauseSource> observed_;  // known to have changed
   std::vector<CauseSource> inputs_;    // whose earlier values are not recorded
-  std::set<std::string> labels_;       // of both
+  std::vector<Place> places_;
+  std::set<std::string> labels_;  // of both
   std::optional<std::vector<ValueRef>> users_of_constants_;
   bool is_explained_ = true;  // observed sources account for all parts
   bool is_cut_ = false;

@@ -86,8 +86,8 @@ class KilledApplies(ProjectCase):
         """Whether the kill came before the end."""
         self.checkout()
         with subprocess.Popen([PRAVOC, "apply", "-auto-approve", f"-parallelism={chance.choice([2, 10])}"],
-                              cwd=self.path, env=self.environment, stdout=subprocess.PIPE, text=True,
-                              start_new_session=True) as run:
+                              cwd=self.path, env=self.environment | {"PRAVO_LEASE_DURATION": "9s"},
+                              stdout=subprocess.PIPE, text=True, start_new_session=True) as run:
             begun = (line for line in run.stdout if "Creating..." in line)
             for _ in range(chance.randint(1, OBJECTS)):
                 next(begun)
@@ -111,9 +111,6 @@ class KilledApplies(ProjectCase):
             counts["kills"] += 1
             self.checkout()
             result = self.apply(code=None)
-            if lock := re.search(r"held by .*?,\s+id\s+(\S+)", result.stderr, re.S):
-                self.pravoc("force-unlock", "-force", lock[1])
-                result = self.apply(code=None)
             counts["creates under way"] += result.stderr.count("may have been created")
             if re.search(r"\[(create-unconfirmed|possibly-unfinished)\]", result.stderr):
                 creates = [one for one in self.json("recover", "-json")["creates"] if one["status"] != "settled"]

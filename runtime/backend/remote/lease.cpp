@@ -1,0 +1,140 @@
+#include "runtime/backend/remote/lease.h"
+
+#include <algorithm>
+#include <ctime>
+
+#include <fmt/format.h>
+#include <llvm/ADT/StringExtras.h>
+
+#include "runtime/backend/lock_info.h"
+#include "runtime/support/utc.h"
+
+namespace pravo::remote {
+
+namespace {
+
+constexpr std::string_view kEndedLease = R"({"Ended":true})";
+
+}  // namespace
+
+std::optional<LeaseName> LeaseName::parse(std::string_view text) {
+  constexpr size_t kUuidLength = 36;
+  llvm::StringRef rest = llvm::StringRef(text).substr(kUuidLength);
+  unsigned seconds = 0;
+  if (!std::ranges::all_of(text, [](char c) { return llvm::isAlnum(c) || c == '-'; }) || !rest.consume_front("-") ||
+      rest.consumeInteger(10, seconds) || !rest.consume_front("s") || seconds == 0 ||
+      std::chrono::seconds(seconds) > kLongestLeaseDuration)
+    return std::nullopt;
+  LeaseName name{std::string(text.substr(0, kUuidLength)), std::chrono::seconds(seconds)};
+  for (const llvm::StringRef lock : llvm::split(rest, '-'))
+    if (!lock.empty()) name.locks.push_back(lock.str());
+  return name;
+}
+
+std::string LeaseName::text() const {
+  std::string out = fmt::format("{}-{}s", id, duration.count());
+  for (const std::string& lock : locks) out += '-' + lock;
+  return out;
+}
+
+Status mark_as_ended(SideStore& store, const LeaseName& name) { return store.put(name.object(), kEndedLease); }
+
+Moment Moment::now() {
+  timespec time{};
+  ::clock_gettime(CLOCK_BOOTTIME, &time);
+  return {std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec), std::chrono::system_clock::now()};
+}
+
+// A virtual machine that was paused may notice that only by the time of day.
+std::chrono::nanoseconds Moment::age() const {
+  const Moment later = now();
+  return std::max<std::chrono::nanoseconds>(later.since_boot - since_boot, later.wall - wall);
+}
+
+Lease::Lease(SideStore& store, LeaseName name, runtime::LockInfo run, Moment begun, std::function<void()> on_refusal)
+    : store_(store),
+      name_(std::move(name)),
+      run_(std::move(run)),
+      on_refusal_(std::move(on_refusal)),
+      renewed_(begun),
+      renewer_([this] { renew_regularly(); }) {}
+
+Lease::~Lease() {
+  stop();
+  const std::string object = name_.object();
+  if (may_be_stored_) store_.remove({&object, 1});
+}
+
+bool Lease::has_lapsed() {
+  const std::lock_guard guard(mutex_);
+  has_lapsed_ |= !is_cancelled_ && renewed_.age() > 6 * name_.interval();
+  return has_lapsed_;
+}
+
+void Lease::cancel() {
+  const std::lock_guard guard(mutex_);
+  is_cancelled_ = true;
+}
+
+void Lease::stop() {
+  {
+    const std::lock_guard guard(mutex_);
+    is_stopping_ = true;
+  }
+  wake_.notify_all();
+  if (renewer_.joinable()) renewer_.join();
+}
+
+Status Lease::renew(unsigned number) {
+  const std::string object = name_.object();
+  // With a role that may write but not delete, each run would leave one.
+  if (Status failure = may_be_stored_ ? std::nullopt : store_.remove({&object, 1})) return failure;
+  may_be_stored_ = true;
+  runtime::LockInfo run = run_;
+  run.renewed = runtime::format_utc(std::chrono::system_clock::now());
+  // The number makes each text a new one, whatever the clock says.
+  return store_.put(object, runtime::format_lock_info(run, std::to_string(number)));
+}
+
+// It goes on after a lapse, since operations that are under way still need others to keep off.
+void Lease::renew_regularly() {
+  bool was_renewed = false;
+  std::chrono::milliseconds pause = name_.interval();
+  for (unsigned number = 1;; ++number) {
+    if (std::unique_lock lock(mutex_); wake_.wait_for(lock, pause, [this] { return is_stopping_; }) || is_cancelled_)
+      return;
+    const Moment start = Moment::now();
+    const Status failure = renew(number);
+    if (failure && failure->kind != Failure::Kind::Transient && !was_renewed) on_refusal_();
+    pause = failure ? name_.interval() / 5 : name_.interval();
+    was_renewed |= !failure;
+    if (failure || has_lapsed()) continue;
+    const std::lock_guard guard(mutex_);
+    renewed_ = start;
+  }
+}
+
+LeaseWatch::Verdict LeaseWatch::poll(SideStore& store) {
+  const Clock::time_point start = Clock::now();
+  // S3 denies the read of a missing object to some roles, so the list comes first. A new segment is a sign of life too.
+  Outcome<std::vector<std::string>> signs = store.list();
+  std::erase_if(signs.value, [&](const std::string& name) { return !name.contains(name_.id); });
+  if (std::ranges::contains(signs.value, name_.object())) {
+    const Outcome<std::optional<std::string>> text = store.get(name_.object());
+    if (text.value == kEndedLease) return Verdict::Ended;
+    if (text.value) run_ = runtime::parse_lock_info(*text.value);
+    signs.failure = text.failure;
+    signs.value.push_back(text.value.value_or(""));
+  }
+  if (signs.failure) return signs.failure->kind == Failure::Kind::Transient ? Verdict::Silent : Verdict::Unreadable;
+  std::ranges::sort(signs.value);
+  if (signs_ != signs.value) {
+    has_changed_ = signs_.has_value();
+    signs_ = std::move(signs.value);
+    since_ = Clock::now();
+  }
+  if (start - since_ >= name_.duration) return Verdict::Ended;
+  return has_changed_ && start - since_ < name_.interval() ? Verdict::Alive : Verdict::Silent;
+}
+
+}  // namespace pravo::remote
