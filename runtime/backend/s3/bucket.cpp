@@ -205,7 +205,7 @@ Outcome<std::string> Bucket::replace(const std::string& key, std::string_view da
 
 Status Bucket::replace_atomically(const std::string& key, std::string_view data, const aws::Fields& headers,
                                   const Object& seen) {
-  const Failure refusal{Failure::Kind::Conflict, fmt::format("cannot replace `{}` on a condition", url(key))};
+  Failure refusal{Failure::Kind::Conflict, fmt::format("cannot replace `{}` on a condition", url(key))};
   if (seen.etag.empty()) return refusal;
   // Two writes of the same text, which a store that obeys conditions refuses.
   for (const auto& [condition, value] : {std::pair{"if-none-match", "*"}, {"if-match", R"("0")"}}) {

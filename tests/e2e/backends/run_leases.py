@@ -115,7 +115,8 @@ class Leases(BackendCase):
         self.proxy.before = lambda exchange: Fault.FORBID if (
             exchange.request.startswith(b"DELETE") and is_for_journal(exchange)) else None
         self.after_kill(checkout, "apply", "-auto-approve", "-var=size=0")
-        self.assertEqual(self.checkout(MANY).run("plan", "-var=size=0").diagnostics("warning").count("possibly-created"), 1)
+        warnings = self.checkout(MANY).run("plan", "-var=size=0").diagnostics("warning")
+        self.assertEqual(warnings.count("possibly-created"), 1)
 
     def test_each_delete_of_a_segment_is_repeated_by_itself(self):
         checkout = self.checkout(MANY)

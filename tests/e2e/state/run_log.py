@@ -86,7 +86,8 @@ class Log(ProjectCase):
     def test_why_names_the_edited_line(self):
         commit = self.deploy()
         for file, old, new, line in (("main.tf", 'prefix = "shop"', 'prefix = "store"', 5), ("main.tf", "dev", "qa", 1),
-                                     ("main.tf", "}-${var.size}", "}.${var.size}", 8), ("terraform.tfvars", "1", "2", 2)):
+                                     ("main.tf", "}-${var.size}", "}.${var.size}", 8),
+                                     ("terraform.tfvars", "1", "2", 2)):
             with self.subTest(new):
                 self.git("checkout", ".")
                 self.write("main.tf", MAIN.replace('input = "shop"', 'input = "unrelated"'))

@@ -35,7 +35,7 @@ std::string transaction_line(const runtime::Transaction& entry) {
   constexpr size_t kMostChanges = 10;
   std::vector<std::string> changes;
   for (const auto& [address, action] : entry.changes | std::views::take(kMostChanges))
-    changes.push_back(action + ' ' + address);
+    changes.push_back(fmt::format("{} {}", action, address));
   if (entry.changes.size() > kMostChanges)
     changes.push_back(fmt::format("{} more that -json lists", entry.changes.size() - kMostChanges));
   if (entry.omitted > 0) changes.push_back(fmt::format("{} without a recorded address", entry.omitted));
