@@ -15,8 +15,7 @@ namespace {
 bool claims_members(const runtime::EvaluatedInstance& instance, const BoundRule& rule) {
   const std::string& name = rule.target->path.front();
   const Value* value = instance.config.find(name);
-  if (value == nullptr || value->is_null() || runtime::has_ignored_changes(*instance.info, name))
-    return false;
+  if (value == nullptr || value->is_null() || runtime::has_ignored_changes(*instance.info, name)) return false;
   if (rule->kind == PreflightRule::Kind::Owns) return true;
   return value->is_compound() &&
          (value->length() > 0 || find_origin(instance.place->attribute(name)).inst().kind != OpKind::Blocks);
@@ -31,8 +30,9 @@ RivalBlocks::RivalBlocks(RuleBook& book, const Program& program, Owners which)
       if (const InstId config = body->operand(info.inst, 0);
           info.mode == ResourceMode::Managed && body->inst(config).kind == OpKind::Object)
         for (const BoundRule& rule : book.of(nullptr, program.text(info.type)).member_rules)
-          has_owners_ |= counts_as_owner(rule) && std::ranges::contains(body->fields(config), rule.target->path.front(),
-                                                              [&](NameId field) { return program.text(field); });
+          has_owners_ |=
+              counts_as_owner(rule) && std::ranges::contains(body->fields(config), rule.target->path.front(),
+                                                             [&](NameId field) { return program.text(field); });
 }
 
 bool RivalBlocks::counts_as_owner(const BoundRule& rule) const {

@@ -114,7 +114,7 @@ class RereadSearch {
 
   const PlanParts& with_;
   Plan& plan_;
-  std::map<ValueRef::Key, Reread> parents_;                // what each gives to an instance that refers to it
+  std::map<ValueRef::Key, Reread> parents_;      // what each gives to an instance that refers to it
   std::map<NodeIndex, const Reread*> upstream_;  // that of a replacement on which the node depends
   std::set<NodeIndex> too_wide_;
 };

@@ -1,8 +1,8 @@
 // `must_allow_destroy`, `must_be_unused` and `must_be_empty`: nothing stands in the way of a destroy.
 #include <algorithm>
 
-#include "runtime/exec/preflight/checker.h"
 #include "runtime/exec/core/declared_block.h"
+#include "runtime/exec/preflight/checker.h"
 
 namespace pravo::preflight {
 
@@ -38,7 +38,8 @@ void Checker::check_unused(const Case& c) {
   const bool restores = change.action == Action::DeleteThenCreate && walk_.context.test == nullptr &&
                         c.rule->condition && holds(c, scope, c.rule->condition).value_or(false);
   for (const Holder& user : related_.holders(*c.rule.rule, *key)) {
-    if (const passes::NodeIndex node = restores ? runtime::declared_block(graph, user.change->address.resource) : passes::kNoNode;
+    if (const passes::NodeIndex node =
+            restores ? runtime::declared_block(graph, user.change->address.resource) : passes::kNoNode;
         node != passes::kNoNode && graph.depends_on(node, c.inspection.node))
       continue;
     if (!user.before || is_destroy(user.change->action) || !c.is_beside(user)) continue;

@@ -7,12 +7,12 @@
 #include "runtime/diff/diff.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/plan/equivalence.h"
+#include "runtime/plan/object_parts.h"
 #include "runtime/plan/secret_flow.h"
 #include "runtime/show/published_plan.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/drift/read_attributes.h"
 #include "tools/driver/run/stored_drift.h"
-#include "runtime/plan/object_parts.h"
 
 namespace pravo::driver {
 
