@@ -178,6 +178,7 @@ class UnitReader {
     const hcl::SyntaxTree& tree = file.tree;
     const std::string_view type = file.shapes.name_of(block);
     const hcl::NodeId body = file.shapes.last_child(block);
+    if (type == "exclude") unit_.is_excluded = excludes_apply(file, values, body);
     std::string label;
     if (type == "dependency" && tree.child_count(block) == 3)
       hcl::literal_text(file.sources, tree, tree.child(block, 1), &label);
@@ -201,7 +202,20 @@ class UnitReader {
       if (name == "config_path") dependency.directory = directory_of_unit(file.shapes.of(item));
       if (name == "mock_outputs") dependency.mocks |= file.shapes.of(item);
       dependency.may_be_disabled |= name == "enabled" || name == "skip_outputs";
+      dependency.may_merge_mocks |= name.starts_with("mock_outputs_merge") &&
+                                    file.shapes.of(item).texts() != Shape::Texts{"no_merge"} &&
+                                    file.shapes.of(item).texts() != Shape::Texts{"false"};
     }
+  }
+
+  // A condition on a feature flag or the environment may differ in the next run.
+  static bool excludes_apply(const TerragruntSyntax& file, UnitValues& values, hcl::NodeId body) {
+    const Shape::Texts actions = file.shapes.of(body).at("actions").elements().texts();
+    if (!actions.contains("all") && !actions.contains("all_except_output") && !actions.contains("apply")) return false;
+    for (uint32_t i = 0; i < file.tree.child_count(body); ++i)
+      if (const hcl::NodeId item = file.tree.child(body, i); file.shapes.name_of(item) == "if")
+        return values.of(item).equals_raw(Value::boolean(true));
+    return false;
   }
 
   void add_extra_arguments(const Shape& extra) {

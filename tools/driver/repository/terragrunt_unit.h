@@ -44,6 +44,7 @@ struct UnitDependency {
   UnitPlace place;
   Shape mocks;
   bool may_be_disabled = false;
+  bool may_merge_mocks = false;  // with the outputs in the state; otherwise mocks serve only if there are none
 };
 
 // Paths are absolute patterns.
@@ -74,6 +75,7 @@ struct TerragruntUnit {
   std::vector<std::pair<std::string, UnitPlace>> required;  // the directories that it certainly depends on
   bool is_template = false;                                 // it reads the `values` of a stack
   bool applies_otherwise = false;                           // `extra_arguments` change its apply, but not its plan
+  bool is_excluded = false;                                 // `terragrunt run --all` never applies it
   bool is_stack = false;
   std::set<std::string> templates;  // of a stack: its local sources
 };
