@@ -2,7 +2,7 @@
 
 A code block is a file if the text before it says "Save this as `NAME`", and extends one after "Add this to `NAME`".
 In a `console` block, a command must print what the page shows, apart from white space. `...` stands for any text.
-A command must exit with 1 if the page shows an error, and otherwise with 0. Other blocks are not run.
+A command must exit with 1 if the page shows an error or a failed gate, and otherwise with 0. Other blocks are not run.
 """
 import os
 import re
@@ -15,6 +15,7 @@ ENDPOINT = "http://127.0.0.1:5000"
 NO_SERVER = "http://127.0.0.1:1"
 # Each code block, with the text before it.
 BLOCK = re.compile(r"(.*?)^```(\w+)\n(.*?)^```$", re.M | re.S)
+FAILURE = re.compile(r"^([Ee]rror:|\d+ findings? fails? the gate)", re.M)
 
 
 def matches(shown, printed):
@@ -77,7 +78,7 @@ class Reader:
             printed = process.communicate(typed, timeout=300)[0]
         finally:
             process.kill()
-        fails = re.search(r"^[Ee]rror:", shown, re.M) is not None
+        fails = FAILURE.search(shown) is not None and not command.endswith('echo "exit $?"')
         expect(f"`{command}` prints what the page shows", process.returncode == fails and matches(shown, printed),
                f"exit {process.returncode}\n{printed}")
         return printed
