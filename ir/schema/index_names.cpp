@@ -43,32 +43,9 @@ constexpr IndexedProvider kIndexedNames[] = {
 };
 #undef PRAVO_INDEXED_RELEASE
 
-std::string_view first_key(std::string_view lines) {
-  size_t size = 0;
-  while (size < lines.size() && lines[size] > ' ') ++size;
-  return lines.substr(0, size);
-}
-
-// The text from the first line whose key is not less than `key`. Each line follows a line break, and ends with one.
-std::string_view lines_from(std::string_view text, std::string_view key) {
-  size_t low = 0;
-  size_t high = text.size() - 1;
-  while (low < high) {
-    const size_t middle = low + (high - low) / 2;
-    const size_t line = text.find('\n', middle) + 1;
-    // A blank and a line break sort before all letters, so the line can stand for its key.
-    if (line < text.size() && text.compare(line, key.size(), key) < 0)
-      low = line;
-    else
-      high = middle;
-  }
-  return text.substr(text.find('\n', low) + 1);
-}
-
 std::optional<IndexedBody> body_with_key(const IndexedProvider& provider, std::string_view key) {
-  std::string_view lines = lines_from(provider.text, key);
-  if (first_key(lines) != key) return std::nullopt;
-  return IndexedBody(provider, take_index_field(lines, '\n').substr(key.size()));
+  const std::optional<std::string_view> line = find_index_line(provider.text, key);
+  return line ? std::optional(IndexedBody(provider, *line)) : std::nullopt;
 }
 
 IndexedBody listed_body(const IndexedProvider& provider, std::string_view key) {
@@ -226,8 +203,8 @@ std::optional<IndexedBody> IndexedNames::type(IndexedKind kind, std::string_view
 std::vector<std::string_view> IndexedNames::short_types(IndexedKind kind) const {
   const std::string prefix{static_cast<char>(kind), ':'};
   std::vector<std::string_view> types;
-  for (std::string_view rest = lines_from(provider_->text, prefix); rest.starts_with(prefix);)
-    types.push_back(first_key(take_index_field(rest, '\n')).substr(prefix.size()));
+  for (std::string_view rest = index_lines_from(provider_->text, prefix); rest.starts_with(prefix);)
+    types.push_back(first_index_key(take_index_field(rest, '\n')).substr(prefix.size()));
   return types;
 }
 

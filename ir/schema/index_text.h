@@ -1,9 +1,10 @@
-// What the two tables of the schema index have in common. tools/scripts/schema_index.py describes their text.
+// What the tables of the schema index have in common. tools/scripts/schema_index.py describes their text.
 #pragma once
 
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 
@@ -17,6 +18,35 @@ inline std::string_view take_index_field(std::string_view& text, char separator)
   const std::string_view field = text.substr(0, text.find(separator));
   text.remove_prefix(std::min(field.size() + 1, text.size()));
   return field;
+}
+
+inline std::string_view first_index_key(std::string_view lines) {
+  size_t size = 0;
+  while (size < lines.size() && lines[size] > ' ') ++size;
+  return lines.substr(0, size);
+}
+
+// The text from the first line whose key is not less than `key`. Each line follows a line break, and ends with one.
+inline std::string_view index_lines_from(std::string_view text, std::string_view key) {
+  size_t low = 0;
+  size_t high = text.size() - 1;
+  while (low < high) {
+    const size_t middle = low + (high - low) / 2;
+    const size_t line = text.find('\n', middle) + 1;
+    // A blank and a line break sort before all letters, so the line can stand for its key.
+    if (line < text.size() && text.compare(line, key.size(), key) < 0)
+      low = line;
+    else
+      high = middle;
+  }
+  return text.substr(text.find('\n', low) + 1);
+}
+
+// The rest of the line that has this key.
+inline std::optional<std::string_view> find_index_line(std::string_view text, std::string_view key) {
+  std::string_view lines = index_lines_from(text, key);
+  if (first_index_key(lines) != key) return std::nullopt;
+  return take_index_field(lines, '\n').substr(key.size());
 }
 
 // One release of a provider.

@@ -21,7 +21,7 @@ struct NumberRange {
   double most = 0;
 };
 
-// What a release allows for an argument, or for each element of an argument that is a list, a set or a map. It has
+// What a release allows for an argument, or for each element of an argument that is a list or a set. It has
 // members, a form or ranges; only a rule with a form may have members too ("an ARN, or `SELF`").
 struct ValueRule {
   std::vector<std::string_view> members{};  // sorted, never the empty string; valid for the life of the program
@@ -31,6 +31,7 @@ struct ValueRule {
   bool accepts_empty = false;  // the empty string
   bool is_open = false;        // other values are accepted too, so the members serve only for completion
   bool is_for_elements = false;
+  std::string_view version{};  // of the release
 };
 
 // The rules in the body of a type or of a nested block.
@@ -45,9 +46,12 @@ class IndexedValues {
   std::optional<IndexedValues> inside(std::string_view name) const;
 
  private:
-  IndexedValues(std::string_view table, std::string_view line) : table_(table), line_(line) {}
+  IndexedValues(const IndexedProvider& table, std::string_view line) : table_(&table), line_(line) {}
 
-  std::string_view table_;
+  // The line of a member whose key starts with `sign`, after that key.
+  std::optional<std::string_view> line_of(std::string_view name, char sign) const;
+
+  const IndexedProvider* table_;
   std::string_view line_;  // after the key
 };
 
@@ -58,15 +62,6 @@ enum class ValueVerdict : uint8_t { Accepted, Rejected, CannotTell };
 // collection singly. A scalar is converted as for the argument: 5 is "5" for members, and "5" is 5 for ranges. Marks
 // are ignored.
 ValueVerdict judge_value(const ValueRule& rule, const Value& value);
-
-struct NearestMember {
-  std::string_view member;
-  // By is_misspelling(), in any letter case, and of this member alone. Otherwise it is only near, by closest_name().
-  bool is_slip = false;
-};
-
-// For a text that is no member. Nothing if no member is near.
-std::optional<NearestMember> nearest_member(const ValueRule& rule, std::string_view text);
 
 // What the rule allows, to follow "must be": "`gp2`, `gp3` or `io1`", "from 1 to 35", "at least 1", "an ARN".
 // Of more than `most_members` members the rest is counted: "`a`, `b` or one of 31 others".

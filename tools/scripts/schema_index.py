@@ -1,9 +1,10 @@
-#!/usr/bin/env python3
-"""Generates the schema index, ir/schema/index/NAME.def and NAME_MAJOR_names.def, from released providers.
+#!/usr/bin/python3
+"""Generates the schema index, the files in ir/schema/index, from released providers.
 
     schema_index.py [--check] [--terraform PROGRAM] [NAME[=VERSION]...]
 
 Terraform installs each release of PROVIDERS, as its CLI configuration (TF_CLI_CONFIG_FILE) says, and prints its schema.
+The script then asks the provider to validate values. That needs the Debian packages of tools/compare.
 With --check nothing is written, and the exit code says whether the index is current.
 
 NAME.def has what concerns secrets in the newest release, in one line per type, sorted: `KIND TYPE ENTRY...`. KIND is
@@ -18,10 +19,11 @@ Without flags a name is an optional string. FLAGS: r required, c optional and co
 w write-only, h holds something sensitive, d deprecated; n number, b bool, x another type; O, G, L, S or M for the
 nesting mode, or for a collection of that type.
 A name with a body is a block (1: at most one), a nested attribute (a), or an attribute that may be a block (f).
+
+NAME_MAJOR_values.def has the values that arguments allow; value_table.py describes it.
 """
 import argparse
-import base64
-import hashlib
+import contextlib
 import json
 import pathlib
 import re
@@ -30,6 +32,10 @@ import sys
 import tempfile
 from collections.abc import Iterator
 from typing import Any, NamedTuple
+
+from index_text import definition, shared_key
+from provider_validation import Validation
+from value_table import render_values
 
 
 class Provider(NamedTuple):
@@ -104,11 +110,6 @@ def render(name: str, version: str, schema: Json) -> str:
     return HEADER + definition(f'PRAVO_INDEXED_PROVIDER("{name}", "{version}"', sorted(lines))
 
 
-def definition(start: str, lines: list[str]) -> str:
-    body = "\n".join(lines)
-    return f'{start}, R"index(\n{body}\n)index")\n'
-
-
 def type_flags(kind: Any) -> str:
     if isinstance(kind, str):
         return PRIMITIVES.get(kind, "x")
@@ -120,18 +121,8 @@ class NameTable:
     def __init__(self) -> None:
         self.bodies: dict[str, str] = {}
 
-    def key_of(self, block: Json) -> str:
-        """A key depends on the content alone, so that a new release changes few lines."""
-        text = self.members(block)
-        digest = text.encode()
-        while True:
-            digest = hashlib.sha256(digest).digest()
-            key = "#" + base64.urlsafe_b64encode(digest[:3]).decode()
-            if self.bodies.setdefault(key, text) == text:
-                return key
-
     def nested(self, mode: str, block: Json) -> str:
-        key = self.key_of(block)
+        key = shared_key(self.bodies, "#", self.members(block))
         holds_secret = re.search(r":[a-z1]*[sh]", self.bodies[key])
         return f"{'h' if holds_secret else ''}{NESTING[mode].upper()}={key}"
 
@@ -170,7 +161,9 @@ def render_names(name: str, release: str, schema: Json) -> str:
     return definition(start, [key + text for key, text in sorted((types | names.bodies).items())])
 
 
-def released_schema(terraform: str, name: str, version: str) -> Json:
+@contextlib.contextmanager
+def installed(terraform: str, name: str, version: str) -> Iterator[tuple[Json, pathlib.Path]]:
+    """The schema and the program of a release."""
     with tempfile.TemporaryDirectory() as directory:
         def run(*arguments: str) -> str:
             done = subprocess.run([terraform, *arguments], cwd=directory, capture_output=True, text=True)
@@ -183,7 +176,8 @@ def released_schema(terraform: str, name: str, version: str) -> Json:
         run("init", "-input=false")
         schema: Json
         [schema] = json.loads(run("providers", "schema", "-json"))["provider_schemas"].values()
-        return schema
+        [program] = pathlib.Path(directory).glob(".terraform/providers/*/*/*/*/*/terraform-provider-*")
+        yield schema, program
 
 
 def generated_files(terraform: str, name: str, only_version: str) -> Iterator[tuple[pathlib.Path, str]]:
@@ -192,8 +186,10 @@ def generated_files(terraform: str, name: str, only_version: str) -> Iterator[tu
         version = release.rstrip("!")
         if only_version not in ("", version):
             continue
-        schema = released_schema(terraform, name, version)
-        yield INDEX / f"{name}_{version.split('.')[0]}_names.def", HEADER + render_names(name, release, schema)
+        stem = f"{name}_{version.split('.')[0]}"
+        with installed(terraform, name, version) as (schema, program), contextlib.closing(Validation(program)) as asked:
+            yield INDEX / f"{stem}_values.def", HEADER + render_values(name, version, asked)
+        yield INDEX / f"{stem}_names.def", HEADER + render_names(name, release, schema)
         if provider.has_secrets and release == provider.releases[0]:
             yield INDEX / f"{name}.def", render(name, version, schema)
 
@@ -212,7 +208,7 @@ def main() -> int:
             if not options.check:
                 path.write_text(text)
             elif not path.exists() or path.read_text() != text:
-                print(f"{path} differs from the provider's schema")
+                print(f"{path} differs from what the provider says")
                 stale = True
     return int(stale)
 
