@@ -193,6 +193,17 @@ class AfterTerraform(Case):
         self.assertIn("owns the database", client.ask("hover", "main.tf", "own|er")["contents"]["value"])
         self.assertEqual((len(self.messages(client)), self.exports()), (1, 1))
 
+    def test_a_slip_is_shown_once_if_only_some_callers_are_initialised(self):
+        call = 'module "m" {\n  source = "%s"\n}\n'
+        module = ROOT.replace('  backend "http" {}\n', "") + 'resource "postgresql_shema" "app" {}\n'
+        self.project.write({"main.tf": call % "./m", "later/main.tf": call % "../m", "m/main.tf": module})
+        self.init()
+        self.project.run("check", "-load-schemas", code=1)
+        client = self.client()
+        client.open("m/main.tf")
+        found = [(one["code"], len(one["data"]["roots"])) for one in client.settle()["m/main.tf"]]
+        self.assertCountEqual(found, [("unknown-argument", 2), ("unknown-resource-type", 2)])
+
     def test_otherwise_the_editor_gives_one_hint(self):
         self.init()
         client = self.client()

@@ -10,6 +10,7 @@
 #include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/index.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/passes.h"
 
 namespace pravo::driver {
@@ -20,6 +21,12 @@ bool is_stored_secret(DiagnosticKind kind) {
   return kind == diag::SecretInState.kind || kind == diag::SecretStaysInState.kind;
 }
 
+// Roots may use different releases, and only those with installed providers get an error.
+bool is_unknown_provider_name(DiagnosticKind kind) {
+  return kind == diag::MisspeltArgument.kind || kind == diag::MisspeltType.kind || kind == diag::UnknownArgument.kind ||
+         kind == diag::UnknownBlock.kind || kind == diag::UnknownResourceType.kind;
+}
+
 std::string finding_identity(const Finding& finding, const std::string& root) {
   const FindingLocation& at = finding.location;
   if (at.path.empty()) return fmt::format("{}\n{}\n{}", diagnostic_id(finding.kind), root, finding.message);
@@ -27,6 +34,7 @@ std::string finding_identity(const Finding& finding, const std::string& root) {
   if (finding.kind == diag::SecretFromOtherState.kind && !finding.trace.empty())
     return fmt::format("{}\n{}\n{}", finding.message.substr(0, finding.message.rfind(" of `")),
                        finding.trace.front().location.path, finding.trace.front().location.begin.byte);
+  if (is_unknown_provider_name(finding.kind)) return fmt::format("unknown name\n{}\n{}", at.path, at.begin.byte);
   std::string out = fmt::format("{}\n{}\n{}-{}\n", diagnostic_id(finding.kind), at.path, at.begin.byte, at.end.byte);
   if (is_stored_secret(finding.kind)) return out;
   // A baseline may accept one caller's argument. merge_common_causes() joins those that remain.
@@ -34,9 +42,7 @@ std::string finding_identity(const Finding& finding, const std::string& root) {
     out += fmt::format("{}\n{}\n", argument.location.path, argument.location.begin.byte);
   // One `roots` block names the files of many roots and environments.
   const bool names_path = finding.kind.has(diag::kRelativePath) && !at.path.ends_with(settings::kSettingsFileName);
-  // Its roots may use different releases.
-  const bool names_release = finding.kind == diag::MisspeltArgument.kind || finding.kind == diag::MisspeltType.kind;
-  if (!names_path && !names_release) out += finding.message;
+  if (!names_path) out += finding.message;
   // Two secrets of one name that reach the same argument are two leaks.
   if (!finding.trace.empty())
     out += fmt::format("\n{}\n{}", finding.trace.front().location.path, finding.trace.front().location.begin.byte);
