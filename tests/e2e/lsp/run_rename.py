@@ -202,6 +202,9 @@ class Rename(WorkspaceTest):
             ("passes on", {**OUTPUT, "main.tf": COUNTED + local("try(module.m[0], { a = 1 }).a")}),
             ("remote_state", {**OUTPUT, "main.tf": remote + local("data.terraform_remote_state.s.outputs.a")}),
             ("remote_state", {**OUTPUT, "main.tf": remote + local("[data.terraform_remote_state.s][0].outputs.a")}),
+            *(("remote_state", {**OUTPUT, **sign, "main.tf": CALL,
+                                "q/main.tf": remote + local("data.terraform_remote_state.s.outputs.a")})
+              for sign in ({"m/terraform.tfstate": "{}"}, {"m/provider.tf": 'provider "t" {}'})),
             ("would be a syntax error", {**OUTPUT, "main.tf": CALL, "t.tftest.hcl":
                                          "override_module {\n  target = module.m\n  outputs = { a = 1 }\n}\n"}, "for"),
         ]:

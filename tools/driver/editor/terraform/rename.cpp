@@ -167,7 +167,7 @@ class Renamer {
   // Files that may use the module although nothing in them shows it for certain.
   void check_other_files() {
     const bool is_interface = old_.kind == Declared::Variable || old_.kind == Declared::Output;
-    const bool is_root = is_interface && (has_backend(*old_.module) || project_.callers(*old_.module).empty());
+    const bool is_root = is_interface && VariableFiles(project_).is_root(*old_.module);
     for (const Module* module : project_.all_modules()) {
       if (module == old_.module || module->is_installed()) continue;
       check_hidden_calls(*module);
@@ -214,7 +214,7 @@ class Renamer {
   // A root that loses a value falls back to the default without an error, and its next plan may replace resources.
   void check_variable_files() {
     const VariableFiles files(project_);
-    const bool is_root = std::ranges::count(files.roots(), old_.module) > 0;
+    const bool is_root = files.is_root(*old_.module);
     for (const Document* file : files.all()) {
       if (std::ranges::count(project_.consumers(*file), old_.module) > 0)
         check_edited_variables(files, *file);

@@ -1,9 +1,9 @@
 #include "tools/driver/editor/terraform/variable_files.h"
 
 #include <algorithm>
-#include <set>
 
 #include "tools/driver/compile/documents.h"
+#include "tools/driver/editor/analysis/workspace.h"
 
 namespace pravo::driver::editor::terraform {
 
@@ -26,19 +26,9 @@ const Item* assignment(const Document& file, std::string_view name) {
   return at == file.items.end() ? nullptr : &*at;
 }
 
-bool has_backend(const Module& module) {
-  for (const auto& file : module.files)
-    for (const Item& block : file->items)
-      for (const Item& item : block.items)
-        if (block.is_block("terraform") && (item.is_block("backend") || item.is_block("cloud"))) return true;
-  return false;
-}
-
 VariableFiles::VariableFiles(Project& project) : project_(project) {
-  std::set<const Module*> called;
   for (const Module* module : project.all_modules()) {
     if (module->is_installed()) continue;
-    for (const std::string& call : module->names(Declared::Call)) called.insert(project.local_callee(*module, call));
     for (const std::string& path : module->other_files) {
       if (file_kind(path) != FileKind::Variables) continue;
       const Document& file = project.document(path);
@@ -46,13 +36,18 @@ VariableFiles::VariableFiles(Project& project) : project_(project) {
       by_owner_[&project.owner(file)].push_back(&file);
     }
   }
-  // A module that an example calls may also be applied on its own.
+  const auto is_checked_alone = [&](const Module& module) {
+    return std::ranges::contains(project.workspace().roots_of(module.files.front()->path),
+                                 resolved_path(module.directory), resolved_path);
+  };
+  // A module that an example calls may also be applied on its own, and a rename must not lose its values.
   for (const Module* module : project.all_modules())
     if (!module->is_installed() && !module->files.empty() &&
-        (!called.contains(module) || by_owner_.contains(module) || has_backend(*module) ||
-         configures_provider(*module)))
+        (by_owner_.contains(module) || configures_provider(*module) || is_checked_alone(*module)))
       roots_.push_back(module);
 }
+
+bool VariableFiles::is_root(const Module& module) const { return std::ranges::contains(roots_, &module); }
 
 bool VariableFiles::is_loaded_automatically(const Document& file) const {
   if (!tfindex::is_automatic_variable_file(file.path)) return false;

@@ -18,6 +18,7 @@ class VariableFiles {
   // Neither has what is part of an installed module.
   const std::vector<const Document*>& all() const { return all_; }
   const Modules& roots() const { return roots_; }
+  bool is_root(const Module& module) const;
 
   // Whether `root` may be given `file`, which belongs to another directory, for the variable `name`.
   bool may_borrow(const Module& root, const Document& file, std::string_view name) const;
@@ -33,7 +34,5 @@ class VariableFiles {
 
 // The argument of a variable file that sets the variable, or null.
 const Item* assignment(const Document& file, std::string_view name);
-
-bool has_backend(const Module& module);
 
 }  // namespace pravo::driver::editor::terraform
