@@ -24,8 +24,11 @@ class Schema(ProjectCase):
         for file, source in SOURCES.items():
             self.fresh_directory()
             self.write(file, source)
-            self.says("schema aws_vpc", "`hashicorp/aws` is not installed", "pravoc init", code=1)
+            values = "schema aws_instance.metadata_options", "must be `optional` or `required`.", "from 1 to 64"
+            self.says(*values, "hashicorp/aws 6.46.0 from the index", "pravoc init")
+            self.says("schema aws_vpcc", "did you mean `aws_vpc`?", "`hashicorp/aws` is not installed", code=1)
             self.pravoc("init")
+            self.says(*values)
             for name in ["aws_db_instance", *random.Random(1).sample(sorted(types), 15)]:
                 shown = dict(re.findall(r'^  "?(\w+).* (?:#|//) (.*)', self.out("schema", name), re.M))
                 block = types[name]["block"]
@@ -60,6 +63,7 @@ class Schema(ProjectCase):
     def test_built_in_types_and_mistakes(self):
         self.write("resource {")
         self.says("schema random_password", 'resource "random_password" "NAME" { ', "length = number # required",
+                  "this must be at least 1.",
                   "see also `pravoc schema ephemeral.random_password`")
         self.says("schema data.terraform_remote_state", 'data "terraform_remote_state"', "backend = string")
         self.says("schema provider.tls", 'provider "tls" {', "built-in provider for hashicorp/tls")

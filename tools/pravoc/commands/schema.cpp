@@ -16,6 +16,8 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/plugins.h"
+#include "tools/driver/check/schemas.h"
+#include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/install/builtin_providers.h"
 #include "tools/driver/install/requirements.h"
 #include "tools/pravoc/commands/state_session.h"
@@ -30,14 +32,16 @@ struct TypeFamily {
   std::string_view keyword;
   std::string_view definition;         // in CUE; empty if a specification has none
   SchemaTable ProviderSchema::*types;  // null for the provider's own configuration
+  std::optional<IndexedKind> indexed{};
 };
 
 // A name without a keyword means the first that has it.
-constexpr TypeFamily kTypeFamilies[] = {{"resource", "#Resource", &ProviderSchema::resources},
-                                        {"data", "#Data", &ProviderSchema::data_sources},
-                                        {"ephemeral", "#Ephemeral", &ProviderSchema::ephemeral_resources},
-                                        {"action", "", &ProviderSchema::actions},
-                                        {"provider", "#Provider", nullptr}};
+constexpr TypeFamily kTypeFamilies[] = {
+    {"resource", "#Resource", &ProviderSchema::resources, IndexedKind::Resource},
+    {"data", "#Data", &ProviderSchema::data_sources, IndexedKind::Data},
+    {"ephemeral", "#Ephemeral", &ProviderSchema::ephemeral_resources, IndexedKind::Ephemeral},
+    {"action", "", &ProviderSchema::actions},
+    {"provider", "#Provider", nullptr}};
 
 class SchemaCommand {
  public:
@@ -66,7 +70,14 @@ class SchemaCommand {
     if (session_.add_providers) session_.add_providers(providers);
     for (const std::string& address : candidates(*compilation)) {
       provider::Provider* provider = providers.unconfigured(address);
+      const std::optional<IndexMatch> match = indexed_release(*compilation, address);
+      release_ = match ? std::optional(match->names) : std::nullopt;
       if (provider == nullptr) {
+        if (release_ && print_from(address, release_->schema()))
+          return print_note(
+              fmt::format("this is {} from the index; run `pravoc init` to see your release, with its "
+                          "descriptions",
+                          release_->title()));
         unavailable_.emplace_back(load::short_provider_address(address));
         continue;
       }
@@ -79,6 +90,14 @@ class SchemaCommand {
   }
 
  private:
+  static std::optional<IndexMatch> indexed_release(const driver::Compilation& c, const std::string& address) {
+    if (!c.configuration->readable()) return match_index(address, {driver::locked_version(c, ".", address), {}});
+    const std::unique_ptr<SchemaSource> installed = driver::root_schemas(".", c.environment);
+    const std::unique_ptr<UninstalledSchemas> releases = driver::with_builtin_schemas(*installed, c, ".");
+    const IndexMatch* match = releases->index_match(address);
+    return match != nullptr ? std::optional(*match) : std::nullopt;
+  }
+
   void find_provider_fields(driver::Compilation& c) {
     for (const std::string& address : driver::used_providers(c, nullptr)) provider_fields_[address];
     const Program program = c.configuration->lower({}, c.diags);
@@ -160,15 +179,18 @@ class SchemaCommand {
   void print(const TypeFamily& family, const std::string& address, const SchemaBlock& whole) {
     if (is_cue_ && steps_.size() == 1) print_declarations(family, address);
     const SchemaBlock* block = &whole;
+    std::optional<IndexedValues> values;
+    if (release_ && family.indexed) values = IndexedValues::of(*release_, *family.indexed, type_);
     for (size_t i = 1; i < steps_.size(); ++i) {
+      if (values) values = values->inside(steps_[i]);
       block = nested_schema(*block, steps_[i]);
       if (block == nullptr)
         return report_error(
             session_, diag::UnusableInput.kind,
             fmt::format("`{}` has no nested block `{}`", printable(steps_[i - 1]), printable(steps_[i])));
     }
-    session_.out().write(
-        schema_text(header(family, address), *block, argument_, is_cue_ ? SchemaSyntax::Cue : SchemaSyntax::Terraform));
+    session_.out().write(schema_text(header(family, address), *block, values, argument_,
+                                     is_cue_ ? SchemaSyntax::Cue : SchemaSyntax::Terraform));
   }
 
   void report_unknown_type() {
@@ -188,6 +210,7 @@ class SchemaCommand {
   llvm::SmallVector<llvm::StringRef> steps_;  // the type, then its nested blocks
   std::string type_;
   bool is_cue_ = false;
+  std::optional<IndexedNames> release_;                              // of the provider that is being searched
   std::map<std::string, std::vector<std::string>> provider_fields_;  // for each provider that a specification imports
   std::vector<std::string_view> known_types_;
   std::vector<std::string> unavailable_;

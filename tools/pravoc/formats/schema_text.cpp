@@ -1,5 +1,6 @@
 #include "tools/pravoc/formats/schema_text.h"
 
+#include <cstdint>
 #include <utility>
 
 #include <fmt/format.h>
@@ -37,12 +38,14 @@ std::string block_traits(const SchemaNestedBlock& nested) {
 
 class SchemaPrinter {
  public:
+  using Values = std::optional<IndexedValues>;
+
   SchemaPrinter(SchemaSyntax syntax, std::string folded_path)
       : is_cue_(syntax == SchemaSyntax::Cue), folded_path_(std::move(folded_path)) {}
 
-  std::string print(const std::string& header, const SchemaBlock& block) && {
+  std::string print(const std::string& header, const SchemaBlock& block, const Values& values) && {
     describe(block.description);
-    body(header + " {", block.deprecated ? "deprecated" : "", block, "}");
+    body(header + " {", block.deprecated ? "deprecated" : "", block, values, "}");
     return std::move(out_);
   }
 
@@ -63,18 +66,18 @@ class SchemaPrinter {
   }
 
   // Required arguments come first, and attributes that can only be read last.
-  void body(const std::string& opening, const std::string& traits, const SchemaBlock& block,
+  void body(const std::string& opening, const std::string& traits, const SchemaBlock& block, const Values& values,
             const std::string& closing) {
     line(opening, traits);
     ++depth_;
     for (const bool required : {true, false}) {
       for (const SchemaAttribute& member : block.attributes)
-        if (member.required == required && !member.computed_only()) attribute(member);
+        if (member.required == required && !member.computed_only()) attribute(member, values);
       for (const SchemaNestedBlock& member : block.blocks)
-        if ((member.min_items > 0) == required) nested_block(member);
+        if ((member.min_items > 0) == required) nested_block(member, inside(values, member.name));
     }
     for (const SchemaAttribute& member : block.attributes)
-      if (member.computed_only()) attribute(member);
+      if (member.computed_only()) attribute(member, values);
     --depth_;
     line(closing, "");
   }
@@ -90,22 +93,41 @@ class SchemaPrinter {
     return {"{", "}"};
   }
 
-  void attribute(const SchemaAttribute& member) {
+  static Values inside(const Values& values, std::string_view name) {
+    return values ? values->inside(name) : std::nullopt;
+  }
+
+  void describe_values(const Values& values, const std::string& name, std::string_view subject) {
+    if (const std::optional<ValueRule> rule = values ? values->find(name) : std::nullopt)
+      describe(fmt::format("In release {}, {}{} must be {}.", rule->version,
+                           rule->is_for_elements ? "each element of " : "", subject, describe_rule(*rule, SIZE_MAX)));
+  }
+
+  void attribute(const SchemaAttribute& member, const Values& values) {
     describe(member.description);
+    describe_values(values, member.name, "this");
+    const Values inner = inside(values, member.name);
+    // An attribute that may be written as a block is printed as its type.
+    if (inner && member.nested == nullptr && member.type.is_collection() &&
+        member.type.element().kind() == TypeKind::Object)
+      for (size_t i = 0; i < member.type.element().keys().size(); ++i) {
+        const std::string key(member.type.element().keys()[i]);
+        describe_values(inner, key, fmt::format("its `{}`", key));
+      }
     const std::string start = assignment(member.name);
     if (member.nested == nullptr)
       return line(start + (is_cue_ ? cue::gen::type_text(member.type) : member.type.to_string()),
                   attribute_traits(member));
     const auto [opening, closing] = brackets(member.nested->nesting);
-    body(start + opening, attribute_traits(member), member.nested->block, closing);
+    body(start + opening, attribute_traits(member), member.nested->block, inner, closing);
   }
 
-  void nested_block(const SchemaNestedBlock& member) {
+  void nested_block(const SchemaNestedBlock& member, const Values& values) {
     describe(member.block.description);
     const auto [opening, closing] = brackets(is_cue_ ? member.nesting : NestingMode::Single);
     const std::string start =
         is_cue_ ? assignment(member.name) : member.name + (member.nesting == NestingMode::Map ? " \"KEY\" " : " ");
-    if (folded_path_.empty()) return body(start + opening, block_traits(member), member.block, closing);
+    if (folded_path_.empty()) return body(start + opening, block_traits(member), member.block, values, closing);
     line(start + opening + closing,
          fmt::format("{}; see `pravoc schema {}.{}`", block_traits(member), folded_path_, member.name));
   }
@@ -118,10 +140,10 @@ class SchemaPrinter {
 
 }  // namespace
 
-std::string schema_text(const std::string& header, const SchemaBlock& block, const std::string& path,
-                        SchemaSyntax syntax) {
+std::string schema_text(const std::string& header, const SchemaBlock& block, const std::optional<IndexedValues>& values,
+                        const std::string& path, SchemaSyntax syntax) {
   constexpr size_t kMaxAttributes = 500;
-  return SchemaPrinter(syntax, attribute_count(block) > kMaxAttributes ? path : "").print(header, block);
+  return SchemaPrinter(syntax, attribute_count(block) > kMaxAttributes ? path : "").print(header, block, values);
 }
 
 const SchemaBlock* nested_schema(const SchemaBlock& block, std::string_view name) {
