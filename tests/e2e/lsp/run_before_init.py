@@ -5,6 +5,8 @@ import unittest
 from sample_workspace import WorkspaceTest
 
 INSTANCE = 'resource "aws_instance" "web" {\n  %s\n}\n'
+SPECIFICATION = ('package e\nimport "pravo.dev/providers/hashicorp/aws"\n$aws: aws.#Provider\n'
+                 'web: $aws.#Resource.aws_instance & {\n  tenancy: %s\n}\n')
 BACKEND = 'terraform {\n  backend "%s" {\n    %s\n  }\n}\n'
 
 
@@ -40,6 +42,27 @@ class BeforeInit(WorkspaceTest):
             labels = self.complete(requirement + INSTANCE % "|")
             self.assertEqual(("region" in labels, "cpu_core_count" in labels), (has_region, not has_region))
         self.assertIn("chart", self.complete('resource "helm_release" "a" {\n  |\n}\n'))
+
+    def test_values_follow_the_release_and_replace_the_whole_string(self):
+        self.start({})
+        text = 'resource "aws_lambda_function" "a" {\n  runtime = "python3.|8"\n}\n'
+        for version, is_known in ("~> 4.0", False), ("~> 6.0", True):
+            requirement = 'terraform {\n  required_providers {\n    aws = { version = "%s" }\n  }\n}\n' % version
+            items = self.complete(requirement + text)
+            self.assertEqual("python3.13" in items, is_known)
+            self.assertEqual(self.client.excerpt("main.tf", items["python3.9"]["textEdit"]["range"]), "python3.8")
+        labels = list(self.complete(INSTANCE % "tenancy = |"))
+        self.assertEqual(labels[:4], ['"dedicated"', '"default"', '"host"', "var"])
+
+    def test_values_in_both_languages(self):
+        client = self.start({"a/main.tf": INSTANCE % 'tenancy = "host"', "b/main.cue": SPECIFICATION % '"host"'})
+        for name in "a/main.tf", "b/main.cue":
+            client.open(name)
+            self.assertIn("In release 6.46.0, the value must be `dedicated`, `default` or `host`.",
+                          client.ask("hover", name, "tenancy")["contents"]["value"])
+        for typed, first in ("", '"dedicated"'), ('"de', "dedicated"):
+            client.change("b/main.cue", SPECIFICATION % typed)
+            self.assertEqual(client.ask("completion", "b/main.cue", f"tenancy: {typed}|")["items"][0]["label"], first)
 
     def test_required_arguments_come_first(self):
         self.start({})

@@ -9,6 +9,8 @@
 #include "ir/schema/schema_index.h"
 #include "runtime/backend/kinds/kinds.h"
 #include "tools/driver/check/schemas.h"
+#include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver::editor {
 
@@ -30,6 +32,20 @@ SchemaBlock block_of_settings(std::span<const remote::Setting> settings) {
 }
 
 }  // namespace
+
+ReleaseChoice release_choice(std::span<const std::string> roots, const std::string& address,
+                             const std::string& constraints) {
+  ReleaseChoice choice{{}, parse_version_constraints(constraints).value_or(std::vector<VersionConstraint>())};
+  for (const std::string& root : roots)
+    if (!choice.locked) choice.locked = locked_version(Compilation(), root, address);
+  return choice;
+}
+
+std::optional<IndexedValues> values_for_queries(std::string_view address, const ReleaseChoice& choice, IndexedKind kind,
+                                                std::string_view type) {
+  const std::optional<IndexMatch> match = match_index(address, choice);
+  return match ? IndexedValues::of(match->names, kind, type) : std::nullopt;
+}
 
 const ProviderSchema* provider_schema_for_queries(SchemaSource* exact, std::string_view address,
                                                   const ReleaseChoice& choice) {

@@ -38,6 +38,7 @@ enum class SymbolKind : uint8_t {
   Attribute,
   Function,
   Keyword,
+  Value,
   Type,
 };
 

@@ -42,6 +42,8 @@ KindNumbers kind_numbers(editor::SymbolKind kind) {
       return {12, 3};  // Function
     case Kind::Keyword:
       return {20, 14};  // Key, Keyword
+    case Kind::Value:
+      return {22, 20};  // EnumMember
     case Kind::Type:
       break;
   }

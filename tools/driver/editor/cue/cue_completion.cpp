@@ -16,6 +16,7 @@
 #include "frontend/cue/syntax/resolve.h"
 #include "ir/cue/encode.h"
 #include "ir/cue/library/library.h"
+#include "tools/driver/editor/cue/cue_choices.h"
 #include "tools/driver/editor/cue/cue_index.h"
 #include "tools/driver/editor/cue/cue_library.h"
 #include "tools/driver/editor/cue/cue_repair.h"
@@ -257,24 +258,47 @@ class CueCompleter {
   std::set<std::string> seen_;
 };
 
+// What `complete` gives for the name that replaces `word`.
+std::vector<CompletionItem> cue_items_at(
+    Workspace& workspace, const std::string& root, const std::string& path, std::string_view text, Span word,
+    llvm::function_ref<std::vector<CompletionItem>(CueModel&, const CueName&)> complete) {
+  std::vector<CompletionItem> items;
+  CueModel model(workspace, root, {{path, repair_cue_at_cursor(text, word)}});
+  const std::optional<FileId> file = model.find(path);
+  if (!file) return items;
+  model.evaluate([&] {
+    const SourceRange cursor{*file, word.begin, word.begin + static_cast<uint32_t>(kCueCursorName.size())};
+    const CueIndex index(model, cursor);
+    if (const CueName* name = index.at(*file, cursor.begin); name != nullptr && name->range == cursor)
+      items = complete(model, *name);
+  });
+  return items;
+}
+
 }  // namespace
 
 Completions complete_cue(Workspace& workspace, const std::string& root, const std::string& path, uint32_t offset) {
   const std::shared_ptr<const std::string> text = workspace.text(path);
   if (text == nullptr || offset > text->size()) return {};
   if (std::optional<Completions> imports = complete_cue_import(*text, offset)) return std::move(*imports);
-  Completions out{cue_word_at(*text, offset), {}};
-  CueModel model(workspace, root, {{path, repair_cue_at_cursor(*text, out.replace)}});
-  const std::optional<FileId> file = model.find(path);
-  if (!file) return out;
-  model.evaluate([&] {
-    const SourceRange cursor{*file, out.replace.begin,
-                             out.replace.begin + static_cast<uint32_t>(kCueCursorName.size())};
-    const CueIndex index(model, cursor);
-    if (const CueName* name = index.at(*file, cursor.begin); name != nullptr && name->range == cursor)
-      out.items = CueCompleter(model).run(*name);
-  });
-  return out;
+  const auto values = [](CueModel& model, const CueName& name, const std::optional<QuotedText>& in) {
+    return name.place != nullptr ? choice_items(cue_choices(model, *name.place), in) : std::vector<CompletionItem>();
+  };
+  // The name replaces the whole string, which would conflict with the values that the field allows.
+  if (const std::optional<QuotedText> quoted = quoted_text_at(*text, offset);
+      quoted && !text->substr(quoted->content.begin, offset - quoted->content.begin).contains('\\')) {
+    const Span literal{quoted->content.begin - 1, quoted->content.end + (quoted->is_closed ? 1 : 0)};
+    std::vector<CompletionItem> items =
+        cue_items_at(workspace, root, path, *text, literal,
+                     [&](CueModel& model, const CueName& name) { return values(model, name, quoted); });
+    if (!items.empty()) return {quoted->content, std::move(items)};
+  }
+  const Span word = cue_word_at(*text, offset);
+  return {word, cue_items_at(workspace, root, path, *text, word, [&](CueModel& model, const CueName& name) {
+            std::vector<CompletionItem> items = values(model, name, std::nullopt);
+            llvm::append_range(items, CueCompleter(model).run(name));
+            return items;
+          })};
 }
 
 }  // namespace pravo::driver::editor

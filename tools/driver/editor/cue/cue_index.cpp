@@ -125,6 +125,10 @@ class CueIndexer {
     const auto placed = [&] { return place != nullptr ? place : &cue::intermediate(cx_, {&node, env}, nullptr); };
     switch (node.kind) {
       case cue::NodeKind::Reference:
+        visit_path(node, env);
+        if (!repeating_ && !index_.names_.empty() && index_.names_.back().node == &node)
+          index_.names_.back().place = place;
+        return;
       case cue::NodeKind::Selector:
       case cue::NodeKind::Index:
         visit_path(node, env);

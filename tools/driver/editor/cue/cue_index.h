@@ -28,6 +28,7 @@ struct CueName {
   cue::Vertex* value = nullptr;      // may be null
   cue::Vertex* container = nullptr;  // of a field, a selector, or a reference that is embedded in a struct; may be null
   cue::Env* env = nullptr;
+  cue::Vertex* place = nullptr;  // that a reference is unified into; may be null
 
   bool declares() const { return role < Role::Reference; }
 };

@@ -14,6 +14,7 @@
 #include "ir/diagnostics/cue_eval.h"
 #include "tools/driver/compile/documents.h"
 #include "tools/driver/compile/markdown_text.h"
+#include "tools/driver/editor/cue/cue_choices.h"
 #include "tools/driver/editor/cue/cue_completion.h"
 #include "tools/driver/editor/cue/cue_environments.h"
 #include "tools/driver/editor/cue/cue_library.h"
@@ -66,6 +67,7 @@ std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vert
     parts.push_back(fmt::format("{}, from {}", cue::object_kind_text(definition.kind), code_span(definition.provider)));
   }
   if (schema.is_attribute) parts.push_back(cue_attribute_flags(*schema.attribute));
+  if (const std::optional<ValueRule> rule = cue_value_rule(model, view)) parts.push_back(rule_markdown(*rule));
   parts.push_back(cue_marks_markdown(cue_marks(model, value, CueMarksOf::ValueAndPlace)));
   parts.push_back(values_markdown(values, ValueSyntax::Cue));
   if (schema.is_attribute)

@@ -9,6 +9,7 @@
 #include "frontend/hcl/char_class.h"
 #include "frontend/terraform/load/address.h"
 #include "ir/base/trim.h"
+#include "tools/driver/editor/terraform/choices_at.h"
 #include "tools/driver/editor/terraform/describe.h"
 #include "tools/driver/editor/terraform/functions.h"
 #include "tools/driver/editor/terraform/markdown.h"
@@ -158,12 +159,9 @@ class Completer {
   Completions result_;
 };
 
-}  // namespace
-
-Completions complete(Resolver& resolver, const Document& document, uint32_t offset) {
-  const Span name = name_at(document.text(), offset);
+Completions complete_name(Resolver& resolver, const Document& document, uint32_t offset, Span name) {
   const bool is_number = name.begin < name.end && hcl::char_class(document.text()[name.begin]) == hcl::CharClass::Digit;
-  if (document.tree.json || is_number) return {name, {}};
+  if (is_number) return {name, {}};
   // Without the text after the cursor, no later bracket can be mistaken for the end of an open one.
   for (const bool truncate : {false, true}) {
     for (const Repair& repair : kRepairs) {
@@ -178,6 +176,22 @@ Completions complete(Resolver& resolver, const Document& document, uint32_t offs
     }
   }
   return {name, {}};
+}
+
+}  // namespace
+
+Completions complete(Resolver& resolver, const Document& document, uint32_t offset) {
+  const Span name = name_at(document.text(), offset);
+  if (document.tree.json) return {name, {}};
+  const std::optional<QuotedText> quoted = quoted_text_at(document.text(), offset);
+  const Repair closing{quoted && !quoted->is_closed ? "\"" : "", ""};
+  Document marked(document.path, repaired_text(document, offset, name, closing, false));
+  marked.inserted = {offset, offset + static_cast<uint32_t>(kPlaceholder.size() + closing.after_name.size())};
+  const std::vector<CompletionItem> values = choice_items(choices_at(resolver, marked, offset + 1), quoted);
+  if (quoted && !values.empty()) return {quoted->content, values};
+  Completions out = complete_name(resolver, document, offset, name);
+  out.items.insert(out.items.begin(), values.begin(), values.end());
+  return out;
 }
 
 }  // namespace pravo::driver::editor::terraform

@@ -9,6 +9,7 @@
 #include "tools/driver/editor/provider_docs.h"
 #include "tools/driver/editor/terraform/functions.h"
 #include "tools/driver/editor/terraform/keywords.h"
+#include "tools/driver/editor/terraform/listed_values.h"
 #include "tools/driver/editor/terraform/markdown.h"
 #include "tools/driver/editor/terraform/occurrences.h"
 
@@ -43,6 +44,10 @@ std::string declaration_text(Resolver& resolver, const Member& member) {
   const Symbol& symbol = member.symbol;
   std::string text;
   if (symbol.kind == Declared::Variable) text = is_required(member) ? "Required." : "Optional.";
+  std::string listed;
+  for (const std::string& literal : listed_values(member).literals)
+    listed += (listed.empty() ? "Its validation lists " : ", ") + code_span(literal);
+  if (!listed.empty()) add_paragraph(text, listed + ".");
   if (symbol.kind == Declared::Variable || symbol.kind == Declared::Output) {
     if (const auto description = symbol.module->literal(symbol.kind, symbol.name, "description"))
       add_paragraph(text, plain_text(description->text));
@@ -286,6 +291,7 @@ std::string documentation(Resolver& resolver, const Shape& owner, const Member& 
   std::string text;
   if (member.attribute != nullptr) {
     text = attribute_flags(*member.attribute);
+    if (member.rule) add_paragraph(text, rule_markdown(*member.rule));
     add_paragraph(text, provider_description(member.attribute->description, member.attribute->markdown));
   } else if (member.nested != nullptr) {
     text = block_flags(*member.nested);
@@ -306,6 +312,8 @@ std::string documentation(Resolver& resolver, const Shape& owner, const Member& 
     text = body_keyword_text(member.name);
   } else if (member.kind == SymbolKind::Keyword) {
     text = scope_keyword_text(member.name);
+  } else if (member.rule) {  // of a key in an attribute that may be a block
+    text = rule_markdown(*member.rule);
   }
   return text;
 }

@@ -268,12 +268,13 @@ const ProviderSchema* Facts::provider(const std::string& address, const std::str
   }
   for (const auto& source : schemas_)
     if (source->find(address) != nullptr) return provider_schema_for_queries(source.get(), address);
-  const auto [known, fresh] = uninstalled_.try_emplace({address, constraints});
-  if (!fresh) return known->second;
-  ReleaseChoice choice{{}, parse_version_constraints(constraints).value_or(std::vector<VersionConstraint>())};
-  for (const std::string& directory : directories())
-    if (!choice.locked) choice.locked = locked_version(Compilation(), directory, address);
-  return known->second = provider_schema_for_queries(nullptr, address, choice);
+  return provider_schema_for_queries(nullptr, address, release(address, constraints));
+}
+
+const ReleaseChoice& Facts::release(const std::string& address, const std::string& constraints) {
+  const auto [known, fresh] = releases_.try_emplace({address, constraints});
+  if (fresh) known->second = release_choice(directories(), address, constraints);
+  return known->second;
 }
 
 Type Facts::type(const Document& document, Span span) {

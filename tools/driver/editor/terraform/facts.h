@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "ir/program/program.h"
+#include "ir/schema/index_match.h"
 #include "ir/schema/schema.h"
 #include "ir/value/marks.h"
 #include "ir/value/type.h"
@@ -48,6 +49,7 @@ class Facts {
 
   // `constraints` are those of the module, and may be empty.
   const ProviderSchema* provider(const std::string& address, const std::string& constraints);
+  const ReleaseChoice& release(const std::string& address, const std::string& constraints);
   // Dynamic if it is not known. So are the objects in a marked value.
   Type type(const Document& document, Span span);
   ValueMarks marks(const Document& document, Span span);
@@ -82,7 +84,7 @@ class Facts {
   // From the editor's text of a file to that of a snapshot; nothing if they are equal.
   std::map<std::pair<const Root*, FileId>, std::optional<TextDifference>> differences_;
   std::vector<std::unique_ptr<SchemaSource>> schemas_;
-  std::map<std::pair<std::string, std::string>, const ProviderSchema*> uninstalled_;  // by address and constraints
+  std::map<std::pair<std::string, std::string>, ReleaseChoice> releases_;  // by address and constraints
 };
 
 }  // namespace pravo::driver::editor::terraform

@@ -191,6 +191,7 @@ class BlockWalk {
     if (member.block_row == nullptr) {
       const SchemaNestedBlock* nested = owner.block ? owner.block->block_or_form(type) : nullptr;
       inner.block = nested ? &nested->block : nullptr;
+      inner.values = owner.values_in(type);
       inner.expandable = true;
     }
     if (document_.kind == FileKind::Configuration)
@@ -287,6 +288,7 @@ class BlockWalk {
     declare(item, item.labels.size() == 2 ? mode : Declared::None);
     self_ = resolver_.resource(&module_, mode, types.prefix, provider_of_block(item));
     inner.block = self_.block;
+    inner.values = self_.values;
   }
 
   static Shape iterator(Shape value, Type key) {
@@ -321,6 +323,7 @@ class BlockWalk {
       walk_.name(Role::Label, blocks, *name);
       const SchemaNestedBlock* nested = owner.block ? owner.block->block_or_form(name->text) : nullptr;
       content.block = nested ? &nested->block : nullptr;
+      content.values = owner.values_in(name->text);
     }
     Shape element;
     if (const Item* each = item.argument("for_each")) {

@@ -8,6 +8,7 @@
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/typeexpr.h"
 #include "ir/schema/builtin_schemas.h"
+#include "tools/driver/editor/known_schemas.h"
 #include "tools/driver/editor/terraform/occurrences.h"
 
 namespace pravo::driver::editor::terraform {
@@ -22,6 +23,11 @@ const SchemaTable& schema_table(const ProviderSchema& provider, Declared mode) {
   if (mode == Declared::Data) return provider.data_sources;
   if (mode == Declared::Action) return provider.actions;
   return mode == Declared::Ephemeral ? provider.ephemeral_resources : provider.resources;
+}
+
+std::string provider_constraints(const Module* module, const std::string& local_name) {
+  const bool is_constrained = module != nullptr && module->provider_constraints.contains(local_name);
+  return is_constrained ? module->provider_constraints.at(local_name) : "";
 }
 
 // The first word of the names of resources.
@@ -159,9 +165,7 @@ std::string provider_address(const Module* module, const std::string& local_name
 
 const ProviderSchema* Resolver::provider(const Module* module, const std::string& local_name) {
   if (facts_ == nullptr || local_name.empty()) return nullptr;
-  const bool is_constrained = module != nullptr && module->provider_constraints.contains(local_name);
-  return facts_->provider(provider_address(module, local_name),
-                          is_constrained ? module->provider_constraints.at(local_name) : "");
+  return facts_->provider(provider_address(module, local_name), provider_constraints(module, local_name));
 }
 
 std::vector<std::string> Resolver::provider_names(const Module* module) {
@@ -180,6 +184,14 @@ Shape Resolver::resource(const Module* module, Declared mode, const std::string&
   const ProviderSchema* schemas = provider(module, local_name);
   const Schema* schema = schemas ? schema_table(*schemas, mode).find(type) : nullptr;
   Shape shape = schema ? Shape::value(schema->block.type, &schema->block) : Shape();
+  if (schema != nullptr && mode != Declared::Action) {
+    const std::string address = provider_address(module, local_name);
+    const IndexedKind kind = mode == Declared::Data       ? IndexedKind::Data
+                             : mode == Declared::Resource ? IndexedKind::Resource
+                                                          : IndexedKind::Ephemeral;
+    shape.values =
+        values_for_queries(address, facts_->release(address, provider_constraints(module, local_name)), kind, type);
+  }
   if (mode == Declared::Data && type == "terraform_remote_state") shape.kind = Kind::RemoteState;
   return shape;
 }
@@ -197,10 +209,11 @@ Shape Resolver::known(const Shape& shape) {
 }
 
 Shape Resolver::element(const Shape& collection) {
-  if (collection.is_collection()) return *collection.element;
   if (collection.kind == Kind::Address) return collection;
   const Shape value = known(collection);
-  return as_part_of(value, element_of_type(value.type));
+  Shape one = value.is_collection() ? *value.element : as_part_of(value, element_of_type(value.type));
+  if (value.values) one.values = value.values;
+  return one;
 }
 
 Shape Resolver::follow(const Module& module, const Declaration& argument) {
@@ -331,6 +344,8 @@ Member Resolver::value_member(const Shape& value, const std::string& name) {
     result.shape = Shape::value(value.type.elements()[value.type.find(name)]);
   }
   result.shape = as_part_of(value, std::move(result.shape));
+  result.shape.values = value.values_in(name);
+  if (value.values) result.rule = value.values->find(name);
   if (result.attribute != nullptr && (result.attribute->sensitive || result.attribute->write_only))
     result.shape = as_secret(std::move(result.shape));
   return result;

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "ir/schema/index_values.h"
 #include "ir/schema/schema.h"
 #include "tools/driver/editor/terraform/facts.h"
 #include "tools/driver/editor/terraform/project.h"
@@ -45,6 +46,9 @@ struct Shape {
   bool is_collection() const { return kind == Kind::List || kind == Kind::Map; }
   // The part that has the outputs of a module or of another state, or null.
   const Shape* outputs() const;
+  std::optional<IndexedValues> values_in(std::string_view name) const {
+    return values ? values->inside(name) : std::nullopt;
+  }
 
   Kind kind = Kind::Value;
   Declared declared = Declared::None;
@@ -57,6 +61,7 @@ struct Shape {
   const Modules* shared_with = nullptr;
   Type type;
   const SchemaBlock* block = nullptr;
+  std::optional<IndexedValues> values;  // that the arguments of `block` allow, or those of the elements
   const load::BodySchema* language = nullptr;
   const Document* document = nullptr;
   Span span;
@@ -80,6 +85,7 @@ struct Member {
   // What documents it.
   const SchemaAttribute* attribute = nullptr;
   const SchemaNestedBlock* nested = nullptr;
+  std::optional<ValueRule> rule;
   const load::ArgumentRow* argument_row = nullptr;
   const load::BlockRow* block_row = nullptr;
 };
