@@ -30,20 +30,32 @@ Value string_attributes(const Value& object) {
   return Value::object(std::move(out));
 }
 
-// Roots often have other default tags.
-bool fits_but_for_tags(const Value& object, const Value& planned) {
-  for (size_t i = 0; planned.is_keyed() && i < planned.length(); ++i)
-    if (const Value* stored = object.is_keyed() ? object.find(planned.key(i)) : nullptr;
-        !renaming::is_tags(planned.key(i)) && (stored == nullptr || !fits_plan(*stored, planned.element(i))))
-      return false;
-  return planned.is_keyed();
+// These tell an object without a name from all others.
+Value global_ids(const Value& object) {
+  std::vector<std::pair<Str, Value>> out;
+  for (const std::string_view name : {"arn", "self_link"})
+    if (const Value* id = object.is_keyed() ? object.find(name) : nullptr; id != nullptr && !id->is_null())
+      out.emplace_back(Str(name), *id);
+  return Value::object(std::move(out));
+}
+
+std::vector<std::string> open_arguments(const ObjectKeys& create) {
+  std::vector<std::string> out;
+  if (create.schema == nullptr || !create.value.is_keyed()) return out;
+  for (const SchemaAttribute& attribute : create.schema->attributes)
+    if (const Value* value = create.value.find(attribute.name);
+        !attribute.computed && value != nullptr && value->is_unknown())
+      out.emplace_back(attribute.name);
+  return out;
 }
 
 // The provider's own identity is the surest, and the catalogue knows where an import takes another text than the id.
 void add_import(const FinishedPlan& with, preflight::RuleBook& book, const InstanceChange& change, RootObject& out) {
   const ProviderSchema* schema = with.providers.schema(out.keys.source);
   const preflight::TypeRules& rules = book.of(schema, out.keys.type);
-  const Value* id = change.before.is_keyed() ? change.before.find("id") : nullptr;
+  // Most VPCs come from a module with this type, which has no identity and is imported by its VPC.
+  const std::string_view attribute = out.keys.type == "aws_default_route_table" ? "vpc_id" : "id";
+  const Value* id = change.before.is_keyed() ? change.before.find(attribute) : nullptr;
   const std::optional<preflight::Claim> claim = preflight::claim_of_existing(rules, change.before);
   if (!change.before_identity.is_null())
     out.import_identity = change.before_identity;
@@ -59,32 +71,8 @@ void add_import(const FinishedPlan& with, preflight::RuleBook& book, const Insta
   if (is_hidden) out.import_id = out.import_identity = {};
 }
 
-// False if the other root has no objection.
 bool report_wanted_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& wanted, std::vector<Hazard>& out) {
-  using enum RootObject::Use;
-  const RootObject& lost = *destroy.object;
-  const RootObject::Use use = wanted.object->use;
-  const Sameness same = sameness_of_roots(destroy, wanted);
-  // That another server has an object of this name is ordinary, unless it appears just now.
-  const bool is_near =
-      use == Import || use == Create || (use == Read && lost.keys.provider == wanted.object->keys.provider);
-  if (same < (is_near ? Sameness::Possible : Sameness::Certain) || (lost.comes_back && use == Read)) return false;
-  const std::string_view verb = use == Import ? "import" : use == Create ? "create" : use == Read ? "read" : "manage";
-  const std::string who =
-      fmt::format("the root `{}` {}", wanted.root->label,
-                  same == Sameness::Certain ? fmt::format("{}s", verb) : fmt::format("seems to {}", verb));
-  Diagnostics found;
-  (use == Create
-       ? found.emit({}, diag::MoveMissing, lost.address,
-                    fmt::format("{} it again as `{}`", who, wanted.object->address))
-       : found.emit({}, diag::DestroyStillUsed, lost.address, fmt::format("{} as `{}`", who, wanted.object->address)))
-      .address(lost.address)
-      .help(lost.advice + (use == Create && lost.keys.is_remote ? ", and import it in the other root" : ""));
-  Hazard& hazard = add_hazard_of_root(lost, found, "to destroy it with its contents", out);
-  // A create that comes first may take over the object, which the destroy then deletes.
-  const bool may_take_over = use == Create && !std::ranges::contains(wanted.root->earlier, destroy.root->label);
-  if ((use == Import || may_take_over) && same == Sameness::Certain) hazard.sign = Hazard::Sign::Contradiction;
-  return true;
+  return report_wanted_as(sameness_of_roots(destroy, wanted), destroy, wanted, out);
 }
 
 bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& kept, std::vector<Hazard>& out) {
@@ -106,9 +94,10 @@ bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& 
 
 // One finding is enough: two roots with one state would have one for each object.
 bool report_managed_twice(const ObjectOfRoot& first, const ObjectOfRoot& second, std::vector<Hazard>& out) {
-  if (second.object->use != RootObject::Use::Keep || first.object->keys.claim.empty() ||
-      !preflight::is_second_address(first.object->keys, second.object->keys))
-    return false;
+  // Without a name, only an import counts: several roots may each declare a default VPC.
+  const bool is_managed = second.object->use == RootObject::Use::Import ||
+                          (second.object->use == RootObject::Use::Keep && !first.object->keys.claim.empty());
+  if (!is_managed || !preflight::is_second_address(first.object->keys, second.object->keys)) return false;
   Diagnostics found;
   found
       .emit({}, diag::ManagedTwice, first.object->address,
@@ -133,6 +122,33 @@ bool report_created_twice(const ObjectOfRoot& first, const ObjectOfRoot& second,
 
 }  // namespace
 
+bool report_wanted_as(Sameness same, const ObjectOfRoot& destroy, const ObjectOfRoot& wanted,
+                      std::vector<Hazard>& out) {
+  using enum RootObject::Use;
+  const RootObject& lost = *destroy.object;
+  const RootObject::Use use = wanted.object->use;
+  // That another server has an object of this name is ordinary, unless it appears just now.
+  const bool is_near =
+      use == Import || use == Create || (use == Read && lost.keys.provider == wanted.object->keys.provider);
+  if (same < (is_near ? Sameness::Possible : Sameness::Certain) || (lost.comes_back && use == Read)) return false;
+  const std::string_view verb = use == Import ? "import" : use == Create ? "create" : use == Read ? "read" : "manage";
+  const std::string who =
+      fmt::format("the root `{}` {}", wanted.root->label,
+                  same == Sameness::Certain ? fmt::format("{}s", verb) : fmt::format("seems to {}", verb));
+  Diagnostics found;
+  (use == Create
+       ? found.emit({}, diag::MoveMissing, lost.address,
+                    fmt::format("{} it again as `{}`", who, wanted.object->address))
+       : found.emit({}, diag::DestroyStillUsed, lost.address, fmt::format("{} as `{}`", who, wanted.object->address)))
+      .address(lost.address)
+      .help(lost.advice + (use == Create && lost.keys.is_remote ? ", and import it in the other root" : ""));
+  Hazard& hazard = add_hazard_of_root(lost, found, "to destroy it with its contents", out);
+  // A create that comes first may take over the object, which the destroy then deletes.
+  const bool may_take_over = use == Create && !std::ranges::contains(wanted.root->earlier, destroy.root->label);
+  if ((use == Import || may_take_over) && same == Sameness::Certain) hazard.sign = Hazard::Sign::Contradiction;
+  return true;
+}
+
 Hazard& add_hazard_of_root(const RootObject& object, const Diagnostics& found, std::string purpose,
                            std::vector<Hazard>& out) {
   Hazard& hazard = out.emplace_back(hazard_of(object.object, object.stake, found.all().front(), std::move(purpose)));
@@ -153,21 +169,35 @@ std::vector<std::string> search_keys(const RootObject& object) {
   return out;
 }
 
+bool are_other_environments(const RootObjects& a, const RootObjects& b) {
+  return a.environment != b.environment && !a.environment.empty() && !b.environment.empty();
+}
+
+bool has_planned_arguments(const RootObject& old, const RootObject& create) {
+  const Value& object = old.keys.value;
+  const Value& planned = create.keys.value;
+  for (size_t i = 0; planned.is_keyed() && i < planned.length(); ++i) {
+    const std::string_view name = planned.key(i).view();
+    const Value* stored = object.is_keyed() ? object.find(name) : nullptr;
+    if (!renaming::is_tags(name) && (stored == nullptr || !renaming::fits_argument(name, *stored, planned.element(i))))
+      return false;
+  }
+  return planned.is_keyed();
+}
+
 Sameness sameness_of_roots(const ObjectOfRoot& a, const ObjectOfRoot& b) {
   const ObjectKeys& one = a.object->keys;
   const ObjectKeys& other = b.object->keys;
   const Sameness same = sameness(one, other);
   if (same == Sameness::Certain || same == Sameness::Different) return same;
-  // Environments repeat each other's names.
-  if (a.root->environment != b.root->environment && !a.root->environment.empty() && !b.root->environment.empty())
-    return Sameness::Unknown;
+  if (are_other_environments(*a.root, *b.root)) return Sameness::Unknown;
   const bool has_its_name = one.claim.empty() || other.claim.empty()
                                 ? one.provider == other.provider && !one.name.empty() && one.name == other.name
                                 : one.claim == other.claim;
   // A key or a password has no name, but its block may have moved to the other root.
   const bool has_its_block = a.object->use <= RootObject::Use::Forget && b.object->use == RootObject::Use::Create &&
                              !a.object->block.empty() && a.object->block == b.object->block &&
-                             fits_but_for_tags(one.value, other.value);
+                             has_planned_arguments(*a.object, *b.object);
   return has_its_name || has_its_block ? Sameness::Possible : same;
 }
 
@@ -184,9 +214,12 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
     ObjectKeys keys = use == Create || use == Read ? identifier.after(change) : identifier.before(change);
     // The path of a local file starts at its root.
     const bool may_move = change.action == Action::Create || change.action == Action::Delete || use == Forget;
-    if (!(keys.is_remote || (may_move && keys.is_generated())) || keys.source.ends_with("/hashicorp/local") ||
-        (use == Keep && keys.claim.empty() && enclosing_ids(keys.id).empty()))
-      return;
+    if (!(keys.is_remote || (may_move && keys.is_generated())) || keys.source.ends_with("/hashicorp/local")) return;
+    if (use == Keep && keys.claim.empty() && enclosing_ids(keys.id).empty()) {
+      keys.value = global_ids(keys.value);
+      if (keys.value.length() == 0) return;
+    }
+    std::vector<std::string> open = use == Create ? open_arguments(keys) : std::vector<std::string>();
     const InstanceObject* record = prior_object(plan, change);
     const NodeIndex node = declared_block(with.graph, change.address.resource);
     const std::string block = may_move ? change.address.resource.local_text() + change.address.key.to_string() : "";
@@ -208,6 +241,7 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
          change.address, use == Destroy ? stakes.of_destroy(change) : Stake::None});
     RootObject& added = out.objects.back();
     added.is_undeclared = node == kNoNode;
+    added.open_arguments = std::move(open);
     if (may_move && use != Create && added.keys.is_remote && change.deposed.empty() &&
         !plan.review.renames.contains(change.address.to_string()))
       add_import(with, book, change, added);

@@ -26,6 +26,8 @@ struct RootObject {
   Value import_id{};
   Value import_identity{};
   bool is_undeclared = false;  // its block is gone, so a `removed` block can forget it
+  // Of a create: the arguments whose values are known only after the apply, such as the id of a new parent.
+  std::vector<std::string> open_arguments{};
 };
 
 struct RootObjects {
@@ -47,7 +49,14 @@ struct ObjectOfRoot {
 // Two objects can be the same only if they share one of these.
 std::vector<std::string> search_keys(const RootObject& object);
 preflight::Sameness sameness_of_roots(const ObjectOfRoot& a, const ObjectOfRoot& b);
+// Environments repeat each other's names and arguments.
+bool are_other_environments(const RootObjects& a, const RootObjects& b);
+// Roots often have other default tags, so tags are left out.
+bool has_planned_arguments(const RootObject& old, const RootObject& create);
 
+// Adds the objection of another root to a destroy. False if it has none.
+bool report_wanted_as(preflight::Sameness same, const ObjectOfRoot& destroy, const ObjectOfRoot& wanted,
+                      std::vector<Hazard>& out);
 // With the address that may be published.
 Hazard& add_hazard_of_root(const RootObject& object, const Diagnostics& found, std::string purpose,
                            std::vector<Hazard>& out);

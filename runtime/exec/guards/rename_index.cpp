@@ -39,6 +39,14 @@ std::vector<Feature> features_of(const End& object) {
 
 }  // namespace
 
+bool fits_argument(std::string_view name, const Value& stored, const Value& planned) {
+  if (fits_plan(stored, planned)) return true;
+  if (is_tags(name)) return is_unset(stored) || is_unset(planned);
+  const Value document = json_document(scalar_text(stored));
+  return document.is_compound() &&
+         (planned.is_null() ? is_unset(document) : equivalent(document, json_document(scalar_text(planned))));
+}
+
 End::End(const InstanceChange& of, preflight::ObjectKeys with_keys) : change(&of), keys(std::move(with_keys)) {
   const auto add = [this](const InstanceKey& key) {
     if (key.is_none()) return;

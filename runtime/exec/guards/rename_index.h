@@ -42,6 +42,8 @@ inline Feature is_end(const End& end) { return llvm::hash_value(&end); }
 
 // A rename often comes with the first of these.
 inline bool is_tags(std::string_view argument) { return argument.starts_with("tags") || argument.ends_with("labels"); }
+// A provider may store a document in another form, and a rename often comes with the first tags.
+bool fits_argument(std::string_view name, const Value& stored, const Value& planned);
 // A clause for each text or number in the arguments of a create that are `compared`.
 Clauses clauses_of_arguments(const End& create, llvm::function_ref<bool(std::string_view, const Value&)> compared);
 

@@ -34,15 +34,6 @@ bool have_parallel_keys(const Ends& pair, const Ends& other) {
          (pair.first->place == other.first->place && pair.second->place == other.second->place);
 }
 
-// A provider may store a document in another form, and a rename often comes with the first tags.
-bool fits_argument(std::string_view name, const Value& stored, const Value& planned) {
-  if (fits_plan(stored, planned)) return true;
-  if (renaming::is_tags(name)) return is_unset(stored) || is_unset(planned);
-  const Value document = json_document(scalar_text(stored));
-  return document.is_compound() &&
-         (planned.is_null() ? is_unset(document) : equivalent(document, json_document(scalar_text(planned))));
-}
-
 // A part of an argument is not enough: one document may hold the passwords of several teams.
 bool fills_same_argument(const End& old, const Ends& user) {
   const Value& before = user.first->keys.value;
@@ -234,7 +225,8 @@ class RenameSearch {
     for (size_t i = 0; planned.is_keyed() && i < planned.length(); ++i) {
       const std::string_view name = planned.key(i).view();
       const Value* stored = old.keys.value.find(name);
-      if (stored == nullptr || !(fits_argument(name, *stored, planned.element(i)) || is_ignored(create, name)))
+      if (stored == nullptr ||
+          !(renaming::fits_argument(name, *stored, planned.element(i)) || is_ignored(create, name)))
         return false;
     }
     return may_be_same(old, create);

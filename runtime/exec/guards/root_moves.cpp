@@ -1,11 +1,14 @@
 #include "runtime/exec/guards/root_moves.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 
 #include "ir/diagnostics/guards.h"
 #include "ir/program/language_traits.h"
+#include "runtime/plan/equivalence.h"
+#include "runtime/plan/secret_flow.h"
 #include "runtime/preflight/findings.h"
 #include "runtime/support/visible.h"
 
@@ -17,6 +20,17 @@ using Move = std::pair<ObjectOfRoot, ObjectOfRoot>;  // old, new
 
 std::string_view module_of(const ObjectOfRoot& one) { return one.object->object.resource.module->text(); }
 
+// Under another key, one tenant has left and another has joined.
+std::vector<std::string> keys_of_renamed(const RootObject& object) {
+  if (!object.keys.is_remote) return {};
+  return {fmt::format("{} {}{}", object.keys.provider, object.keys.type, object.object.key.to_string())};
+}
+
+Value attribute_of(const ObjectOfRoot& one, std::string_view name) {
+  const Value* found = one.object->keys.value.is_keyed() ? one.object->keys.value.find(name) : nullptr;
+  return found == nullptr ? Value() : *found;
+}
+
 class MoveSearch {
  public:
   explicit MoveSearch(std::span<const RootObjects> roots) {
@@ -24,34 +38,56 @@ class MoveSearch {
       for (const RootObject& object : root.objects) {
         if (object.block.empty()) continue;
         if (object.use <= RootObject::Use::Forget) leaving_.push_back({&root, &object});
-        if (object.use == RootObject::Use::Create)
-          for (std::string& key : search_keys(object)) creates_.emplace(std::move(key), ObjectOfRoot{&root, &object});
+        if (object.use != RootObject::Use::Create) continue;
+        for (const KeysOf keys_of : {search_keys, keys_of_renamed})
+          for (std::string& key : keys_of(object)) creates_.emplace(std::move(key), ObjectOfRoot{&root, &object});
       }
   }
 
   std::vector<Move> find() {
-    add_unique([](const ObjectOfRoot& old, const ObjectOfRoot& create) {
+    add_unique(search_keys, [](const ObjectOfRoot& old, const ObjectOfRoot& create) {
       return sameness_of_roots(old, create) >= preflight::Sameness::Possible;
     });
     // An object without a name, whose arguments the provider has rewritten, goes with the others of its module.
     std::set<std::tuple<const RootObjects*, std::string_view, const RootObjects*, std::string_view>> modules;
     for (const auto& [old, create] : found_) modules.emplace(old.root, module_of(old), create.root, module_of(create));
-    add_unique([&](const ObjectOfRoot& old, const ObjectOfRoot& create) {
+    add_unique(search_keys, [&](const ObjectOfRoot& old, const ObjectOfRoot& create) {
       return old.object->block == create.object->block && !module_of(old).empty() &&
              !have_other_names(old.object->keys, create.object->keys) &&
              modules.contains({old.root, module_of(old), create.root, module_of(create)});
     });
+    // Its block may be renamed too. Tags tell equal objects apart, and a pair may be the parent of the next.
+    for (size_t known = SIZE_MAX; known != found_.size();) {
+      known = found_.size();
+      add_unique(keys_of_renamed, [this](const ObjectOfRoot& old, const ObjectOfRoot& create) {
+        return fits_plan(attribute_of(old, "tags"), attribute_of(create, "tags")) && is_alike(old, create);
+      });
+      if (known == found_.size()) add_unique(keys_of_renamed, std::bind_front(&MoveSearch::is_alike, this));
+    }
     return std::move(found_);
   }
 
  private:
-  void add_unique(llvm::function_ref<bool(const ObjectOfRoot&, const ObjectOfRoot&)> matches) {
+  using KeysOf = std::vector<std::string> (*)(const RootObject&);
+
+  // An argument that named an object, and is now unknown, will name another one unless that object moves too.
+  bool is_alike(const ObjectOfRoot& old, const ObjectOfRoot& create) const {
+    const auto names_moved_object = [&](const std::string& argument) {
+      const std::string text = scalar_text(attribute_of(old, argument));
+      return !text.empty() && kept_values_.contains(text);
+    };
+    return !are_other_environments(*old.root, *create.root) &&
+           sameness(old.object->keys, create.object->keys) != preflight::Sameness::Different &&
+           std::ranges::all_of(create.object->open_arguments, names_moved_object) &&
+           has_planned_arguments(*old.object, *create.object);
+  }
+
+  void add_unique(KeysOf keys_of, llvm::function_ref<bool(const ObjectOfRoot&, const ObjectOfRoot&)> matches) {
     std::vector<Move> moves;
     std::map<const RootObject*, size_t> counts;
     for (const ObjectOfRoot& old : leaving_) {
       std::map<const RootObject*, ObjectOfRoot> candidates;
-      for (const std::string& key :
-           paired_.contains(old.object) ? std::vector<std::string>() : search_keys(*old.object))
+      for (const std::string& key : paired_.contains(old.object) ? std::vector<std::string>() : keys_of(*old.object))
         for (auto [at, end] = creates_.equal_range(key); at != end; ++at)
           if (const ObjectOfRoot& create = at->second; create.root != old.root && !paired_.contains(create.object) &&
                                                        create.object->keys.type == old.object->keys.type &&
@@ -68,12 +104,17 @@ class MoveSearch {
       if (counts[move.second.object] == 1) {
         paired_.insert({move.first.object, move.second.object});
         found_.push_back(move);
+        const Value& object = move.first.object->keys.value;
+        for (size_t i = 0; object.is_keyed() && i < object.length(); ++i)
+          if (attribute_of(move.second, object.key(i).view()).is_unknown())
+            kept_values_.insert(scalar_text(object.element(i)));
       }
   }
 
   std::vector<ObjectOfRoot> leaving_;
   std::multimap<std::string, ObjectOfRoot> creates_;
   std::set<const RootObject*> paired_;
+  std::set<std::string> kept_values_;  // the ids and other results of the moved objects, which a create would change
   std::vector<Move> found_;
 };
 
@@ -115,7 +156,10 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots) {
   for (const Move& move : MoveSearch(roots).find()) {
     const RootObject& old = *move.first.object;
     const RootObject& create = *move.second.object;
-    if (old.use == RootObject::Use::Forget) report_forget(move, of(move.first).hazards);
+    if (old.use == RootObject::Use::Forget)
+      report_forget(move, of(move.first).hazards);
+    else if (sameness_of_roots(move.first, move.second) < preflight::Sameness::Possible)
+      report_wanted_as(preflight::Sameness::Possible, move.first, move.second, of(move.first).hazards);
     if ((old.import_id.is_null() && old.import_identity.is_null()) || !can_be_written(old) || !can_be_written(create))
       continue;
     const std::optional<std::string>& condition = move.second.root->condition;

@@ -8,7 +8,7 @@ namespace pravo::runtime {
 // What the matches mean for one root.
 struct RootMoves {
   std::string blocks;             // `removed` and `import`, as source text; empty for a specification
-  std::vector<Hazard> hazards{};  // of the objects that it forgets; find_hazards_between() has the destroyed ones
+  std::vector<Hazard> hazards{};  // that find_hazards_between() lacks, since it compares only two objects
   bool lacks_condition = false;   // so its imports are left out, with their `removed` blocks
 };
 

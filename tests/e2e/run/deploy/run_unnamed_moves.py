@@ -1,0 +1,59 @@
+#!/usr/bin/env python3
+# ctest-labels: terraform
+# ctest-cost: 40
+"""Objects without a name move to another root under other block names, with the real AWS provider."""
+import unittest
+
+import aws_server
+from project_case import block
+from roots import Roots
+
+PROVIDER = block('provider "aws"', 'region = "eu-west-1"', 'access_key = "x"', 'secret_key = "x"')
+
+
+def network(name, cidr="10.0.0.0/16"):
+    """Only its tags tell one route table from the other."""
+    parent = f"vpc_id = aws_vpc.{name}.id"
+    return block(f'resource "aws_vpc" "{name}"', f'cidr_block = "{cidr}"') + block(
+        f'resource "aws_default_route_table" "{name}"',
+        f"default_route_table_id = aws_vpc.{name}.default_route_table_id") + "".join(
+        block(f'resource "aws_route_table" "{name}_{tier}"', parent, f'tags = {{ Tier = "{tier}" }}')
+        for tier in ("public", "private"))
+
+
+def key(name):
+    return block(f'resource "aws_kms_key" "{name}"', 'description = "orders"')
+
+
+class UnnamedMoves(Roots):
+    providers = ("aws",)
+
+    def ids(self, root):
+        return sorted(resource["values"]["id"]
+                      for resource in self.json("show", "-json", cwd=root)["values"]["root_module"]["resources"])
+
+    def test_a_network_and_a_key(self):
+        self.environment["AWS_ENDPOINT_URL"] = self.enterContext(aws_server.Server()).url
+        self.write({"old/aws.tf": PROVIDER, "new/aws.tf": PROVIDER, "old/main.tf": network("main") + key("main")})
+        self.pravoc("init", "./...")
+        self.apply("old")
+        before = self.ids("old")
+
+        self.write("new/main.tf", network("shared") + block(
+            "import", "to = aws_vpc.shared", f'id = "{before[-1]}"'))
+        self.says("plan -strict ./...", "`aws_vpc.shared` of the root `new` are one object", "[managed-twice]")
+
+        # The route tables of another network are other objects, although their arguments are equal.
+        self.write({"old/main.tf": key("main"), "new/main.tf": network("shared", "10.1.0.0/16")})
+        self.assertNotIn("import {", self.says("plan -strict ./..."))
+
+        self.write({"old/main.tf": "", "new/main.tf": network("shared") + key("orders")})
+        self.says("apply -auto-approve ./...", "warning: this plan destroys `aws_vpc.main`",
+                  "error: this plan destroys `aws_kms_key.main`", "[move-missing]", code=1)
+        self.pravoc("plan", "-generate-moves-out=moves.tf", "./...")
+        self.says("apply -strict -auto-approve ./...", "0 added, 0 changed, 0 destroyed, 5 imported", "5 forgotten")
+        self.assertEqual(self.ids("new"), before)
+
+
+if __name__ == "__main__":
+    unittest.main()
