@@ -40,6 +40,18 @@ class Check(Units):
         self.assertEqual(self.found(), [("misspelt-input", "mistake", file), ("undeclared-input", "advice", file)])
         self.assertEqual(self.codes('{ tier = "small", versionning = true, versioning = true }'), ["undeclared-input"])
 
+    def test_an_excluded_unit_is_not_checked(self):
+        for condition, codes in ("true", []), ('get_env("SKIP", false)', ["plan-would-fail"]):
+            exclude = block("exclude", f"if = {condition}", 'actions = ["all"]')
+            self.assertEqual(self.codes('{ tier = "huge" }', exclude), codes)
+
+    def test_a_hidden_unit_generates_files_for_its_module(self):
+        generate = block('generate "g"', 'path = "g.tf"', 'if_exists = "overwrite"', 'contents = "locals { a = 1 }"')
+        self.start({"modules/m/main.tf": SIZES + 'output "a" { value = local.a }\n',
+                    "live/.skeleton/terragrunt.hcl": unit("m", '{ tier = "PLACEHOLDER" }', generate)})
+        self.assertEqual(self.found(), [])
+        self.says("affected -all", "not listed: `live/.skeleton`")
+
     def test_a_generated_variable_takes_an_input(self):
         generate = block('generate "g"', 'path = "g.tf"', 'if_exists = "overwrite"',
                          'contents = "variable \\"colour\\" {}"')
@@ -76,7 +88,7 @@ class Check(Units):
         self.assertEqual(len(self.json("affected", "-all", "-json")["roots"]), 2)
         self.pravoc("init", "./...")
         self.assertEqual(self.found(), [("plan-would-fail", "failure", "live/a/terragrunt.hcl")])
-        self.assertNotIn("not checked", self.says("check ./..."))
+        self.assertNotIn("not checked", self.says("check -fail-on=error ./..."))
         self.edit("live/b/terragrunt.hcl", "ref=v1", "ref=v2")
         self.says("init ./...", "[module-not-fetched]")
         self.says("check ./...", "not checked: 1 of 2")

@@ -79,6 +79,29 @@ class Preview(RunnableUnits):
         self.assertEqual((root["status"], root["changes"]), ("blocked", []))
         self.assertIn("no output `gone`", root["errors"][0])
 
+    def test_a_null_output_that_has_a_mock(self):
+        self.pair('try(dependency.network.outputs.gone, "fallback")')
+        self.write("modules/network/gone.tf", 'output "gone" { value = null }\n')
+        self.assertNotIn("mocked", self.says("plan -markdown ./...", '"fallback"'))
+        self.edit("live/app/terragrunt.hcl", MOCKS, MOCKS + '\nmock_outputs_merge_strategy_with_state = "shallow"')
+        self.assertEqual(self.preview(code=1)["app"]["status"], "blocked")
+
+    def test_a_unit_that_terragrunt_excludes_keeps_its_outputs(self):
+        self.pair("dependency.network.outputs.id")
+        self.apply_all()
+        self.edit("live/network/terragrunt.hcl", '"one" }', '"two" }\n' + block(
+            "exclude", "if = true", 'actions = ["apply"]'))
+        self.assertEqual({name: root["status"] for name, root in self.preview().items()}, {"app": "unchanged"})
+        self.edit("live/network/terragrunt.hcl", "if = true", "if = false")
+        self.assertEqual([root["status"] for root in self.preview().values()], ["changes", "changes"])
+
+    def test_a_finding_names_the_source_and_not_its_copy(self):
+        self.pair("1")
+        self.write({"modules/app/wrong.tf": 'output "a" { value = var.absent }\n',
+                    "live/app/own.tf": 'output "b" { value = local.absent }\n'})
+        self.assertNotIn(".terragrunt-cache", self.says("plan ./...", "--> modules/app/wrong.tf:1",
+                                                        "--> live/app/own.tf:1", code=1))
+
     def test_an_unknown_output_outside_of_the_inputs_blocks_the_unit(self):
         generate = GENERATE % "dependency.network.outputs.id"
         self.pair("1", generate)

@@ -417,6 +417,10 @@ AffectedRoots find_affected(const RootQuery& query) {
   if (query.only.empty())
     for (const std::string& directory : repository::find_ignored_roots(found))
       out.omitted.push_back({repository.shown(Scope(directory).directory), OmittedRoot::Kind::Ignored});
+  // With changes, Git has listed the hidden directories.
+  if (query.only.empty() && query.since.empty())
+    for (const std::string& directory : repository::find_hidden_units(found))
+      out.omitted.push_back({repository.shown(Scope(directory).directory), OmittedRoot::Kind::Hidden});
   return out;
 }
 

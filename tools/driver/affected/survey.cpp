@@ -92,6 +92,7 @@ class Surveyor {
   void add_unit(const repository::TerragruntUnit& unit) {
     const std::string& directory = out_.directory;
     out_.kind = "terragrunt";
+    out_.is_excluded = unit.is_excluded;
     for (const std::string& module : unit.modules) {
       add_module_directory(module);
       const std::string real = repository::without_links(module);
@@ -283,7 +284,7 @@ std::vector<Survey> survey_directory(const std::string& directory, const Reposit
   for (Survey& survey : out) {
     survey.environment_files = files;
     survey.patterns = root->patterns;
-    survey.is_excluded = root->is_excluded;
+    survey.is_excluded |= root->is_excluded;
     survey.external_states = root->external_states;
   }
   driver::Compilation settings;

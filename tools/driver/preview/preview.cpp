@@ -154,8 +154,10 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     unit_.emplace(root_, runs_, *this, [this](const std::string& directory) {
       const RootQueue::Link link = queue_.resolve_unit(index_, directory);
       if (is_destroy_ || link.kind != RootQueue::Link::Kind::NoWriter) return follow(link, "a dependency");
-      add_sorted(out_.unresolved, fmt::format("it depends on `{}`; select that unit too",
-                                              relative_path(Environment().absolute_directory(), directory)));
+      // No apply changes the outputs of a unit that Terragrunt excludes.
+      if (!repository::terragrunt_unit(directory)->is_excluded)
+        add_sorted(out_.unresolved, fmt::format("it depends on `{}`; select that unit too",
+                                                relative_path(Environment().absolute_directory(), directory)));
       return Answer();
     });
     if (unit_->applies_otherwise())

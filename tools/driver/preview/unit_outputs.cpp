@@ -152,6 +152,8 @@ std::string UnitOutputs::obstacle(const OutputRead& read) const {
   bool is_mocked = std::ranges::any_of(sources, &Outputs::empty);
   if (block != unit_.blocks.end()) {
     const repository::Shape& mocks = block->second.mocks;
+    // A state omits a null output, and Terragrunt leaves it absent if there are others.
+    if (read.is_optional && !is_mocked && !sources.empty() && !block->second.may_merge_mocks) return {};
     is_mocked = !read.path.empty()
                     ? lacks(read.path.front()) && repository::may_have_key(mocks, read.path.front())
                     : (mocks.is_unknown() && (is_mocked || sources.empty())) ||

@@ -54,6 +54,9 @@ class DirectorySearch {
     std::error_code ignored;
     for (const load::DirectoryEntry& entry : load::directory_entries(directory.written, ignored)) {
       const std::string& name = entry.name;
+      if (entry.kind == load::FileKind::Directory && name.starts_with('.') && name != ".git" &&
+          !name.starts_with(".terraform") && !name.starts_with(".terragrunt-"))
+        out_.hidden.push_back(join_path(directory.written, name));
       if (is_tool_name(name)) continue;
       const auto counts = [&] {
         return directory.real == start_.real || filter_.counts(join_path(directory.real, name));
@@ -178,6 +181,23 @@ std::shared_ptr<const RootCandidates> directories_of_repository(const std::strin
     DirectorySearch(top, out).run(kMaxDirectories);
     return out;
   });
+}
+
+std::vector<std::string> find_hidden_units(const RootCandidates& found) {
+  constexpr size_t kMaxDirectories = 1'000;
+  driver::IgnoredPaths ignored;
+  RootCandidates below;
+  for (const std::string& directory : found.hidden) {
+    const std::string real = driver::resolve_links(directory);
+    if (!driver::work_tree_top(real).empty() && !ignored.contains(real, true) && !ignored.is_nested_work_tree(real))
+      DirectorySearch(directory, below).run(kMaxDirectories);
+  }
+  std::set<std::string> selected(found.units.begin(), found.units.end());
+  for (const std::string& directory : found.named) selected.insert(clean_path(directory));
+  std::erase_if(below.units, [&](const std::string& unit) {
+    return selected.contains(unit) || driver::description_of(unit)->is_excluded;
+  });
+  return below.units;
 }
 
 std::set<std::string> shared_file_directories(const std::vector<std::string>& linking) {

@@ -27,6 +27,7 @@ struct RootCandidates {
   std::set<std::string> with_tests{};  // the directories that hold test files
   // The nested work trees, the directories that Git ignores, and those whose sources it ignores.
   std::vector<std::string> ignored{};
+  std::vector<std::string> hidden{};  // other than those of Git, Terraform and Terragrunt
 };
 
 // The DIR of `DIR/...`, and nothing for any other argument.
@@ -57,6 +58,9 @@ RootCandidates find_source_directories(const std::vector<std::string>& arguments
 // The same for a whole repository, which the user has not asked for. `top` is a real path. It may be a home directory,
 // so the search ends after the 50,000 nearest directories.
 std::shared_ptr<const RootCandidates> directories_of_repository(const std::string& top);
+
+// The units that the search has left out because they are in hidden directories, unless Git ignores those.
+std::vector<std::string> find_hidden_units(const RootCandidates& found);
 
 // The real paths of the directories that only hold files for `linking` to share: each configuration, variable and test
 // file is the target of a symbolic link there, and nothing shows that the directory is run itself.

@@ -200,7 +200,7 @@ std::vector<driver::RootEnvironment> discover_units(const driver::Compilation& c
   else if (load::file_kind(load::join_path(root.canonical, load::kUnitFile)) == load::FileKind::Regular)
     units = {root.canonical};
   else if (!top.empty() && (!root.backend || root.backend->config.attributes.empty()))
-    units = units_of_module(root.canonical, top);
+    units = selected_units_of_module(root.canonical, top);
   std::vector<driver::RootEnvironment> out;
   for (const std::string& unit : units) {
     out.push_back({.name = relative_path(top.empty() ? unit : top, unit), .is_guessed = true, .unit = unit});

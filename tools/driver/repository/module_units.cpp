@@ -38,7 +38,10 @@ std::shared_ptr<const UnitIndex> index_units(const std::string& top) {
   auto index = std::make_shared<UnitIndex>();
   index->top = top;
   const std::shared_ptr<const RootCandidates> found = directories_of_repository(top);
-  for (const std::string& directory : found->units) {
+  // No search selects a hidden unit, but its module still needs the files that it generates.
+  std::vector<std::string> directories = find_hidden_units(*found);
+  directories.append_range(found->units);
+  for (const std::string& directory : directories) {
     cancellation_point();
     const std::shared_ptr<const TerragruntUnit> unit = terragrunt_unit(directory);
     for (const std::string& file : unit->files) {
@@ -83,6 +86,14 @@ std::vector<std::string> units_of_module(const std::string& module, const std::s
   return {namesakes->second.begin(), namesakes->second.end()};
 }
 
+std::vector<std::string> selected_units_of_module(const std::string& module, const std::string& top) {
+  std::vector<std::string> out = units_of_module(module, top);
+  std::erase_if(out, [&](const std::string& unit) {
+    return unit.find("/.", top.size()) != std::string::npos || terragrunt_unit(unit)->is_excluded;
+  });
+  return out;
+}
+
 bool is_read_by_unit(const std::string& file, const std::string& top) {
   const std::shared_ptr<const UnitIndex> index = recent_index(top);
   return std::ranges::any_of(index->read_files, [&](const std::string& pattern) { return overlap(pattern, file); });
@@ -95,7 +106,7 @@ std::vector<std::string> runnable_units(const RootCandidates& found) {
     const std::string real = load::real_path(directory).value_or("");
     if (real.empty() || driver::description_of(real)->is_excluded) continue;
     const std::shared_ptr<const TerragruntUnit> unit = terragrunt_unit(real);
-    if (!unit->is_template) out.insert(real);
+    if (!unit->is_template && !unit->is_excluded) out.insert(real);
     for (const std::string& file : unit->includes)
       if (last_name(file) == load::kUnitFile) shared.insert(parent_of(file));
   }

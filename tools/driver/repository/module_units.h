@@ -14,6 +14,8 @@ namespace pravo::repository {
 // path within a package; if there are none, those of its name whose source is not known. This reads the whole
 // repository, and reuses what it has read for a few seconds.
 std::vector<std::string> units_of_module(const std::string& module, const std::string& top);
+// Without those in hidden directories, and those that Terragrunt excludes.
+std::vector<std::string> selected_units_of_module(const std::string& module, const std::string& top);
 
 // Whether a unit below `top` may read the configuration file at this real path, as a `generate` block does to copy it
 // into another module. It costs the same search.
