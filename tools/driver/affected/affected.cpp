@@ -91,8 +91,9 @@ class Reach {
   Reach(const Repository& repository, const DeletedDirectories& deleted)
       : repository_(repository), index_(repository, deleted.all), renames_(deleted.renames) {}
 
-  void add_roots(const Selection& selection, const std::string& environment) {
-    std::vector<Survey> surveys = survey_all(selection, repository_, environment);
+  void add_roots(const Selection& selection, const RootQuery& query) {
+    std::vector<Survey> surveys = survey_all(selection, repository_, query.environment);
+    const std::string environment = query.keeps_others ? "" : query.environment;
     const std::map<std::string, Role> roles = find_roles(surveys, selection);
     std::vector<Survey> abandoned = compare_with_former_environments(surveys, repository_);
     for (Survey& survey : surveys) {
@@ -402,7 +403,7 @@ AffectedRoots find_affected(const RootQuery& query) {
   const Selection selection = select_directories(scopes, repository, deleted.all);
   if (!selection.error.empty()) return refusal(selection.error);
   Reach reach(repository, deleted);
-  reach.add_roots(selection, query.environment);
+  reach.add_roots(selection, query);
   if (std::string error = reach.error(query.environment); !error.empty()) return refusal(std::move(error));
   if (query.since.empty()) reach.affect_all();
   if (std::string error = reach.select_only(query.only); !error.empty()) return refusal(std::move(error));

@@ -72,6 +72,7 @@ struct RootQuery {
   std::string environment;          // empty: all
   std::vector<std::string> only{};  // if there are any, exactly these directories are listed
   bool is_reversed = false;         // the changes are those that `since` has and the checkout lacks
+  bool keeps_others = false;        // `environment` is listed beside the other environments
 };
 
 // A root is listed once for each of its environments.

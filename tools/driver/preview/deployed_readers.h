@@ -12,12 +12,20 @@
 
 namespace pravo::driver {
 
-// The roots of the repository around a directory, for `environment` if only a pattern declares that.
-affected::AffectedRoots roots_of_repository(const std::string& directory, const std::string& environment);
+// The roots of the repository around a directory, for a destroy in `environment`. A sample such as `pr-1` stands for
+// all environments of its pattern.
+class DeployedReaders {
+ public:
+  DeployedReaders(const std::string& directory, std::string environment, const Environment& process);
 
-// `label` is that of a root in `repository`. The roots in `destroyed` go with it.
-std::vector<runtime::Hazard> hazards_of_readers(const affected::AffectedRoots& repository, const std::string& label,
-                                                const std::set<std::string>& destroyed, const Environment& process);
+  // `label` is that of a root in the repository. The roots in `destroyed` go with it.
+  std::vector<runtime::Hazard> hazards_of(const std::string& label, const std::set<std::string>& destroyed) const;
+
+ private:
+  const Environment& process_;
+  const std::string environment_;
+  std::vector<affected::AffectedRoot> roots_;
+};
 
 // For the destroy of the root in the working directory.
 void judge_readers(const Environment& process, runtime::Plan& plan, Diagnostics& diags);

@@ -37,10 +37,9 @@ Hazards hazards_of_destroy(const affected::RootQuery& query, const Preview& prev
   std::set<std::string> destroyed;
   for (const RootPreview& root : preview.roots) destroyed.insert(root.label());
   if (destroyed.empty()) return out;
-  const affected::AffectedRoots all = roots_of_repository(preview.roots.front().directory, query.environment);
+  const DeployedReaders readers(preview.roots.front().directory, query.environment, process);
   for (size_t i = 0; i < out.size(); ++i)
-    if (preview.roots[i].counts.destroy > 0)
-      out[i] = hazards_of_readers(all, preview.roots[i].label(), destroyed, process);
+    if (preview.roots[i].counts.destroy > 0) out[i] = readers.hazards_of(preview.roots[i].label(), destroyed);
   return out;
 }
 
