@@ -454,7 +454,7 @@ class Previews(Repository):
         self.says("init", cwd="old")
         self.says("plan ./...", "not listed: `examples/a`", "old: Plan: 1")
         self.estate.remove("old/main.tf")
-        self.says("plan -since=HEAD -detailed-exitcode ./...", "`old` was deleted", code=2)
+        self.says("plan -since=HEAD -detailed-exitcode ./...", "`old` was deleted", "[root-deleted]", code=2)
 
     def test_kept_outputs_stay_known(self):
         self.estate.write({

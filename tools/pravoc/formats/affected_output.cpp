@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "ir/diagnostics/guards.h"
 #include "ir/value/json_shapes.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/repository/ignored_roots.h"
@@ -226,8 +227,9 @@ std::string affected_warnings(const affected::AffectedRoots& result, bool with_j
     if (!directories.empty())
       warn(fmt::format("not listed: `{}` ({})", fmt::join(directories, "`, `"), text.explanation));
   }
-  for (const std::string& directory : result.deleted)
-    warn(fmt::format("the root `{}` was deleted; no plan will destroy the objects in its state", directory));
+  Diagnostics deleted;
+  for (const std::string& directory : result.deleted) deleted.emit({}, diag::RootDeleted, directory);
+  for (const Diagnostic& d : deleted.all()) warn(fmt::format("{} [{}]", d.message, diagnostic_id(d.kind)));
   for (const affected::Cycle& cycle : result.cycles)
     warn(fmt::format("`{}` {}", fmt::join(cycle.roots, "`, `"),
                      cycle.certain ? "depend on each other in a cycle, so no order of them is right"
