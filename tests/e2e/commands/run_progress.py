@@ -137,7 +137,21 @@ def without(directory):
            screen.raw)
 
 
+def several_roots(directory):
+    """The second root ends only once the line has been seen."""
+    path = pathlib.Path(directory) / "roots"
+    for name, command in ("quick", "true"), ("slow", "until test -e ../seen; do sleep 0.1; done"):
+        fresh(path, name, 'resource "terraform_data" "a" {\n  provisioner "local-exec" { command = "%s" }\n}\n' % command)
+    screen = start(path, "apply", "-auto-approve", "./...", columns=120, rows=60)
+    drawn = screen.until(lambda s: re.search(r"^Applying: 1 of 2 roots done, \d+s\Z", s.text().rstrip(), re.M))
+    (path / "seen").touch()
+    expect("the roots that are done", drawn, screen.text())
+    expect("several roots", screen.end() == 0 and "roots done" not in screen.text()
+           and re.search(r"^slow: terraform_data.a: Creation complete", screen.text(), re.M), screen.text())
+
+
 def body(directory):
+    several_roots(directory)
     an_apply(directory)
     long_address(directory)
     resized(directory)

@@ -19,7 +19,7 @@ class ManyRoots(Case):
         text = requirements(("widget", f"{REGISTRY}/acme/widget", "")) + call("m", f"{REGISTRY}/team/lib/aws//net")
         project = self.new_project({f"{name}/main.tf": text for name in "abc"})
         project.environment = site.variables
-        project.run("init", "./...")
+        self.assertEqual(project.run("init", "./...").stderr.count("[lock-file-one-platform]"), 1)
         self.assertEqual(site.count(".zip"), 2)
         lock, = {project.read(f"{name}/.terraform.lock.hcl") for name in "abc"}
 

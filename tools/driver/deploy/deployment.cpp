@@ -290,6 +290,7 @@ std::vector<RootDeployment> deploy(const Preview& change_set, const RunRequest& 
   if (!request.preflight) request.preflight = find_preflight_mode(change_set.preflight);
   std::vector<RootDeployment> out(roots.size());
   RootRuns runs(host);
+  host.progress(0, roots.size());
   // The wrong checkout or a forgotten variable must not leave half a deployment.
   std::atomic<size_t> next = 0;
   RootRuns::on_workers([&] {
@@ -314,6 +315,7 @@ std::vector<RootDeployment> deploy(const Preview& change_set, const RunRequest& 
       else if (root.waits_for.empty())
         root.status = RootDeployer(roots[*index], request, runs, root).deploy(*make_listener(root.root));
       queue.finish(*index, std::nullopt);
+      host.progress(queue.count_done(), roots.size());
     }
   });
   note_early_readers(needs, out);

@@ -469,6 +469,7 @@ Preview preview_roots(const affected::RootQuery& query, const RunRequest& reques
   RootQueue queue(queued_roots(out.listing, all, request, host.environment));
   RootRuns runs(host);
   BaseRevision base(query.since.empty() ? "" : query.since.front());
+  host.progress(0, out.roots.size());
   RootRuns::on_workers([&] {
     while (const std::optional<size_t> index = queue.take()) {
       const affected::AffectedRoot& listed = out.listing.roots[*index];
@@ -484,6 +485,7 @@ Preview preview_roots(const affected::RootQuery& query, const RunRequest& reques
       } else {
         RootAttempt(*index, queue, runs, out, objects[*index]).run(request, base);
       }
+      host.progress(queue.count_done(), out.roots.size());
     }
   });
   judge_together(query, objects, runs, out);

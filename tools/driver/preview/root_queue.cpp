@@ -103,4 +103,9 @@ void RootQueue::finish(size_t root, std::optional<Result> result) {
   changed_.notify_all();
 }
 
+size_t RootQueue::count_done() {
+  const std::lock_guard lock(mutex_);
+  return static_cast<size_t>(std::ranges::count_if(progress_, &Progress::is_done));
+}
+
 }  // namespace pravo::driver

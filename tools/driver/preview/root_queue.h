@@ -53,6 +53,7 @@ class RootQueue {
   void put_back(size_t root);
   // Without a result it has failed.
   void finish(size_t root, std::optional<Result> result);
+  size_t count_done();  // of the selected roots
 
  private:
   struct Progress {

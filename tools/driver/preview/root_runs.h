@@ -14,7 +14,8 @@ struct PreviewHost : Host {
   // These are called on any thread, one at a time.
   std::function<void(const affected::AffectedRoot&, const Compilation&, const Diagnostics&)> report;
   std::function<void()> before_reading_secrets = [] {};
-  std::string own_program;  // for Terragrunt to run
+  std::function<void(size_t done, size_t total)> progress = [](size_t, size_t) {};  // in roots; on several threads
+  std::string own_program;                                                          // for Terragrunt to run
 };
 
 // As find_affected(), without the roots that did not load before the changes either.

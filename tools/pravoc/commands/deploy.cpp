@@ -14,6 +14,7 @@
 #include "tools/pravoc/run_options/json_into.h"
 #include "tools/pravoc/run_options/run_flags.h"
 #include "tools/pravoc/ui/ask.h"
+#include "tools/pravoc/ui/roots_line.h"
 #include "tools/pravoc/ui/text_ui.h"
 
 namespace pravo::cli {
@@ -123,10 +124,13 @@ bool run_deployment(const RunOptions& options, Session& session) {
     report_usage_error(session, "the change set was planned without -destroy");
     return false;
   }
-  const std::vector<driver::RootDeployment> roots = driver::deploy(
-      *change_set, for_several_roots(options), preview_host(session), [&](const affected::AffectedRoot& root) {
-        return std::make_unique<RootProgress>(session, root.label(), options.json);
-      });
+  const std::vector<driver::RootDeployment> roots = [&] {
+    driver::PreviewHost host = preview_host(session);
+    const RootsLine line(change_set->destroy ? "Destroying" : "Applying", session, host);
+    return driver::deploy(*change_set, for_several_roots(options), host, [&](const affected::AffectedRoot& root) {
+      return std::make_unique<RootProgress>(session, root.label(), options.json);
+    });
+  }();
   print_json(session, options.json, [&] { return deployment_json(roots); });
   if (!options.json) session.out().write(deployment_text(roots));
   if (std::ranges::all_of(roots, &driver::RootDeployment::is_done)) return true;

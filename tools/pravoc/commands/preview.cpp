@@ -3,13 +3,17 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <set>
 
+#include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/deploy/change_set_file.h"
+#include "tools/driver/repository/module_units.h"
 #include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/formats/affected_output.h"
 #include "tools/pravoc/formats/preview_output.h"
@@ -18,6 +22,7 @@
 #include "tools/pravoc/process/host.h"
 #include "tools/pravoc/report/diagnostic_list.h"
 #include "tools/pravoc/report/report.h"
+#include "tools/pravoc/ui/roots_line.h"
 
 namespace pravo::cli {
 
@@ -68,6 +73,28 @@ bool write_proposed_moves(const driver::Preview& preview, const std::string& nam
   return true;
 }
 
+// `apply DIR/...` plans each root twice.
+bool is_repeated_warning(const affected::AffectedRoot& root, const Diagnostic& d) {
+  static std::set<std::string> told;
+  return d.severity == Severity::Warning && !told.insert(fmt::format("{} {} {} {} {}", root.label(), d.range.file.index,
+                                                                     d.range.begin, d.address, d.message))
+                                                 .second;
+}
+
+// Terragrunt runs a copy of the module, with the files of the unit over it. A generated file exists only there.
+driver::PathOfSource paths_of_unit(const affected::AffectedRoot& root, const driver::Compilation& compilation) {
+  return [&root, &compilation](std::string_view name) {
+    const std::string unit = load::real_path(root.directory).value_or("/");
+    const std::string copy = join_path(compilation.environment.absolute_directory(), name);
+    const std::string start = Environment().absolute_directory();
+    for (const std::string& directory : {unit, repository::module_of_unit(unit)})
+      if (const std::string path = join_path(directory, name);
+          !directory.empty() && load::read_file(path).text == load::read_file(copy).text)
+        return relative_path(start, path);
+    return relative_path(start, copy);
+  };
+}
+
 bool save_change_set(const driver::Preview& preview, const RunOptions& options, Session& session) {
   if (runtime::FileError error; !runtime::write_file_atomic(options.out, format_change_set(preview), {}, error)) {
     report_error(session, diag::OutputPathRefused.kind, error.what);
@@ -100,14 +127,14 @@ driver::PreviewHost preview_host(Session& session) {
   host.report = [&](const affected::AffectedRoot& root, const driver::Compilation& compilation,
                     const Diagnostics& diags) {
     std::vector<Diagnostic> told = join_instances(diags, session.display);
-    std::erase_if(told, [](const Diagnostic& d) { return is_lint(d.kind); });
+    std::erase_if(told, [&](const Diagnostic& d) { return is_lint(d.kind) || is_repeated_warning(root, d); });
     for (Diagnostic& d : told) add_root_notes(root, d);
-    // The files of a unit are in Terragrunt's cache.
-    const std::string prefix =
-        root.kind != "terragrunt"
-            ? root_prefix(root)
-            : relative_path(Environment().absolute_directory(), compilation.environment.absolute_directory()) + '/';
-    const RenderContext context{compilation.sources, prefix, session.err()};
+    const std::string prefix = root_prefix(root);
+    const RenderContext context{compilation.sources,
+                                prefix,
+                                session.err(),
+                                {compilation.sources, root.kind == "terragrunt" ? paths_of_unit(root, compilation)
+                                                                                : driver::prefixed_paths(prefix)}};
     session.err().write(render_list(context, session.display, std::move(told)));
   };
   return host;
@@ -119,8 +146,12 @@ RunOptions for_several_roots(RunOptions options) {
 }
 
 std::optional<driver::Preview> make_preview(const RunOptions& options, driver::PreviewUse use, Session& session) {
-  driver::Preview preview = driver::preview_roots(root_query(options.roots, options.since, options.only),
-                                                  for_several_roots(options), preview_host(session), use);
+  driver::Preview preview = [&] {
+    driver::PreviewHost host = preview_host(session);
+    const RootsLine line("Planning", session, host);
+    return driver::preview_roots(root_query(options.roots, options.since, options.only), for_several_roots(options),
+                                 host, use);
+  }();
   if (!preview.listing.error.empty()) {
     report_error(session, diag::AffectedFailed.kind, preview.listing.error);
     return std::nullopt;

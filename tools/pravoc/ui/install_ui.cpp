@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/install.h"
 #include "tools/pravoc/report/diagnostic_list.h"
 #include "tools/pravoc/report/render_text.h"
 #include "tools/pravoc/report/report.h"
@@ -73,6 +74,9 @@ void InstallUi::report(const driver::Compilation& compilation) {
   if (json_) json_->report(compilation, compilation.diags);
   if (!has_text()) return;
   std::vector<Diagnostic> shown(compilation.diags.all().begin(), compilation.diags.all().end());
+  std::erase_if(shown, [&](const Diagnostic& d) {
+    return d.kind == diag::LockFileOnePlatform.kind && !one_platform_.insert(d.message).second;
+  });
   if (compilation.traits().has_dialects) add_terraform_titles(shown);
   RenderContext context{compilation.sources, compilation.prefix, session_.err()};
   if (!shown.empty()) session_.err().write(render_list(context, session_.display, shown));

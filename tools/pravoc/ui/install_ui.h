@@ -45,9 +45,10 @@ class InstallUi : public driver::InstallReporter {
   Dialect dialect_ = Dialect::NotChosen;
   std::unique_ptr<JsonUi> json_;  // in place of the text, or with -json-into beside it
   std::string heading_code_;
-  std::string heading_;             // that waits for its first line
-  std::set<std::string> fetching_;  // the lines of the downloads that have been announced
-  bool status_ = false;             // the last line is about what goes on now
+  std::string heading_;                 // that waits for its first line
+  std::set<std::string> fetching_;      // the lines of the downloads that have been announced
+  std::set<std::string> one_platform_;  // the warnings that an earlier root has got
+  bool status_ = false;                 // the last line is about what goes on now
 };
 
 }  // namespace pravo::cli

@@ -58,6 +58,31 @@ class SeveralRoots(Roots):
         self.pravoc("destroy", "-strict", "-auto-approve", "./...")
         self.assertEqual(self.objects(), [])
 
+    def test_a_reader_in_a_preview_environment_is_named(self):
+        self.write("pravoc.hcl", block('roots "app"', 'environments = ["pr-*"]', 'workspace = "app-${environment}"'))
+        self.apply("db")
+        self.assertNotIn("root-still-read", self.says("plan -destroy -strict db"))
+        for name in "pr-7", "pr-8":
+            said = self.says(f"apply -auto-approve -environment={name} ./...")
+            self.assertEqual(said.count("[new-workspace]"), 1)
+        self.says("workspace list", "app-pr-7", "app-pr-8", cwd="app")
+        self.pravoc("destroy", "-strict", "-auto-approve", "-environment=pr-8", "./...")
+        for roots in "db", "./...":
+            self.assertNotIn("pr-8", self.says(f"plan -destroy -strict {roots}", "app (pr-7)`", "is deployed", code=1))
+
+    def test_a_preview_environment_reads_a_named_one(self):
+        self.write("pravoc.hcl", STAGES + block('roots "db"', 'environments = ["dev"]'))
+        self.apply("-environment=dev", "db")
+        self.apply("-environment=pr-1", "app")
+        self.says("plan -destroy -environment=dev db", "`../app (pr-1)`", "is deployed")
+
+    def test_preview_environments_that_cannot_be_listed(self):
+        self.write({"app/backend.tf": block("terraform", 'backend "local" {}'),
+                    "pravoc.hcl": block('roots "app"', 'environments = ["pr-*"]',
+                                        'backend = { path = "${environment}.tfstate" }')})
+        self.apply("db")
+        self.says("plan -destroy -strict db", "`../app (pr-*)`", "cannot be listed")
+
     def test_small_commands(self):
         self.assertEqual(self.objects(), [])
         self.apply("./...")
