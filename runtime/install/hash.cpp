@@ -7,8 +7,12 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <future>
+#include <memory>
+#include <utility>
 
 #include <fmt/format.h>
+#include <llvm/Support/Errno.h>
 #include <openssl/evp.h>
 
 #include "ir/base/check.h"
@@ -50,25 +54,36 @@ std::string file_digest(const std::string& path, const std::string& algorithm, c
     fault = fmt::format("this system does not support {}", algorithm);
     return {};
   }
+  constexpr size_t kChunk = size_t{2} << 20;
+  const auto buffers = std::make_unique_for_overwrite<char[]>(2 * kChunk);
   runtime::FileHandle file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  std::vector<char> buffer(128 << 10);  // it stays in the processor's cache between the read and the digest
-  while (file.valid()) {
+  // The size, or else the negated errno.
+  const auto read_into = [&](char* buffer) {
+    const ssize_t size = llvm::sys::RetryAfterSignal(-1, ::read, file.get(), buffer, kChunk);
+    return size < 0 ? -ssize_t{errno} : size;
+  };
+  char* current = buffers.get();
+  char* next = current + kChunk;
+  ssize_t size = file.valid() ? read_into(current) : -ssize_t{errno};
+  for (; size > 0; std::swap(current, next)) {
     if (stop != nullptr && *stop != 0) {
       fault = "interrupted";
       return {};
     }
-    const ssize_t size = ::read(file.get(), buffer.data(), buffer.size());
-    if (size == 0) {
-      unsigned char bytes[EVP_MAX_MD_SIZE];
-      unsigned length = 0;
-      EVP_DigestFinal(digest.get(), bytes, &length);
-      return fmt::format("{:02x}", fmt::join(bytes, bytes + length, ""));
-    }
-    if (size < 0 && errno != EINTR) break;
-    if (size > 0) EVP_DigestUpdate(digest.get(), buffer.data(), static_cast<size_t>(size));
+    // Copying a provider out of the page cache takes a fifth of the time, so another thread does that meanwhile.
+    std::future<ssize_t> ahead =
+        std::async(std::cmp_equal(size, kChunk) ? std::launch::async : std::launch::deferred, read_into, next);
+    EVP_DigestUpdate(digest.get(), current, static_cast<size_t>(size));
+    size = ahead.get();
   }
-  fault = fmt::format("cannot read `{}`: {}", path, runtime::error_text(errno));
-  return {};
+  if (size < 0) {
+    fault = fmt::format("cannot read `{}`: {}", path, runtime::error_text(static_cast<int>(-size)));
+    return {};
+  }
+  unsigned char bytes[EVP_MAX_MD_SIZE];
+  unsigned length = 0;
+  EVP_DigestFinal(digest.get(), bytes, &length);
+  return fmt::format("{:02x}", fmt::join(bytes, bytes + length, ""));
 }
 
 std::vector<std::string> package_files(const std::string& directory, std::string& fault) {
