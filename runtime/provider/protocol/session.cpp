@@ -81,6 +81,8 @@ LaunchOptions launch_options(const PluginOptions& options, const Certificate& ce
   bool any_level = false;
   for (const char* name : {"TF_LOG", "TF_LOG_PROVIDER", "TF_LOG_SDK"}) any_level |= is_set(name);
   if (!any_level) out.variables.emplace_back("TF_LOG", "ERROR");
+  // A large provider builds its schemas at each start, and Go's collector would mark them again and again meanwhile.
+  if (!is_set("GOGC") && !is_set("GOMEMLIMIT")) out.variables.emplace_back("GOGC", "200");
   return out;
 }
 

@@ -61,6 +61,18 @@ def check_schema_of_environment(base):
         expect(f"the argument is {usage}", answer.returncode == code == answer.stderr.count("[missing-argument]"), answer)
 
 
+def check_collector(base):
+    """Go's collector runs less often in a provider, unless the user has tuned it."""
+    place = Place(base, "collector")
+    place.release("2.0.0")
+    program, = place.path.glob("mirror/**/terraform-provider-fake_v2.0.0")
+    program.write_text(f'#!/bin/sh\nprintf %s "$GOGC" >{place.path}/seen\nexec {PLUGIN}\n')
+    place.run("init", "-upgrade")
+    for variables, wanted in (({}, "200"), ({"GOGC": "50"}, "50"), ({"GOMEMLIMIT": "1GiB"}, "")):
+        answer = place.run("plan", **variables)
+        expect(f"GOGC with {variables}", answer.returncode == 0 and (place.path / "seen").read_text() == wanted, answer)
+
+
 def check_block_of_other_name(base):
     """Terraform ignores a block whose name is not the required one, so its settings may be for another account."""
     place = Place(base, "other-name", configuration=CONFIGURATION.replace("fake = {", "cloud = {"))
@@ -261,6 +273,7 @@ def body(base):
     check_fault(base, "other-result", "bug in the provider", recorded=["another"])
     check_fault(base, "unknown-result", "still contains unknown values")
     check_schema_of_environment(base)
+    check_collector(base)
     check_block_of_other_name(base)
     check_meta(base)
     check_warnings(base)
