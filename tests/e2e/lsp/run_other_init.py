@@ -87,12 +87,21 @@ class AfterTerraform(Case):
         self.assertEqual(self.exports(), 2)
         [export] = self.home.glob("cache/exported/*.json")
         export.write_text(export.read_text()[:1000])
-        self.project.says("check", "only the built-in index")
+        self.project.says("check -fail-on=error", "only the built-in index")
         self.project.says("check -load-schemas", "[unknown-argument]", code=1)
         lock = self.project.read(".terraform.lock.hcl")
-        for old, new in (('"1.26.0"', '"1.25.0"'), ("hashes = [", 'hashes = [\n    "h1:%s=",' % ("A" * 43))):
-            self.project.write(".terraform.lock.hcl", lock.replace(old, new))
-            self.project.says("check", "only the built-in index")
+        further = lock.replace("hashes = [", 'hashes = [\n    "h1:%s=",' % ("A" * 43))
+        self.project.write(".terraform.lock.hcl", further)
+        self.project.says("check", "[unknown-argument]", code=1)
+        for changed in lock.replace('"1.26.0"', '"1.25.0"'), re.sub("h1:....", "h1:AAAA", lock):
+            self.project.write(".terraform.lock.hcl", changed)
+            self.project.says("check -fail-on=error", "only the built-in index")
+        # The export of an entry that also accepts a forged package must not serve the real entry.
+        shutil.rmtree(self.home / "cache/exported")
+        self.project.write(".terraform.lock.hcl", further)
+        self.project.says("check -load-schemas", "[unknown-argument]", code=1)
+        self.project.write(".terraform.lock.hcl", lock)
+        self.project.says("check -fail-on=error", "only the built-in index")
 
     def test_failures_say_why(self):
         self.init()

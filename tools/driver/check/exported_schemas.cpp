@@ -43,10 +43,37 @@ std::string folder_of_exports(const Environment& environment) {
 }
 
 // The checksums count, so that a checkout with a forged package cannot replace the schemas of the real one.
-std::string export_path(const std::string& folder, const ProviderAddress& address, const ProviderLock& lock) {
+std::string export_identity(const ProviderAddress& address, const ProviderLock& lock) {
   std::string identity = fmt::format("{} {}", address.to_string(), lock.version.to_string());
   for (const std::string& hash : lock.hashes) identity += ' ' + hash;
+  return identity;
+}
+
+std::string export_path(const std::string& folder, const std::string& identity) {
   return fmt::format("{}/{}.json", folder, runtime::sha256_hex(identity));
+}
+
+// Of the file beside an export that has its identity.
+constexpr std::string_view kIdentityExtension = ".for";
+
+// An entry gains a checksum with each platform, and then still accepts the package that was exported.
+std::vector<std::string> exports_with_fewer_checksums(const std::string& folder, const std::string& identity) {
+  llvm::SmallVector<llvm::StringRef> accepted;
+  llvm::SplitString(identity, accepted);
+  std::vector<std::string> paths;
+  std::error_code error;
+  for (std::filesystem::directory_iterator it(folder, error), end; !error && it != end; it.increment(error)) {
+    if (it->path().extension() != kIdentityExtension) continue;
+    const std::string other = load::read_file(it->path()).text;
+    llvm::SmallVector<llvm::StringRef> words;
+    llvm::SplitString(other, words);
+    // After the address and the version. Without a checksum, any package may have been exported.
+    if (words.size() > 2 &&
+        std::ranges::all_of(words, [&](llvm::StringRef word) { return std::ranges::count(accepted, word) > 0; }))
+      paths.push_back(export_path(folder, other));
+  }
+  std::ranges::sort(paths);
+  return paths;
 }
 
 LockFile lock_file_of(const std::string& directory, const Environment& environment) {
@@ -116,11 +143,18 @@ class ExportedSchemas : public SchemaSource {
     const auto locked = parsed ? lock_->providers.find(*parsed) : lock_->providers.end();
     if (locked == lock_->providers.end()) return nullptr;
     const auto [file, fresh] = files_.try_emplace(*parsed);
-    if (fresh) file->second = recent_exports().read(export_path(folder_, *parsed, locked->second));
+    if (fresh) file->second = read(export_identity(*parsed, locked->second));
     return file->second == nullptr ? nullptr : file->second->find(address);
   }
 
  private:
+  std::shared_ptr<SchemaSource> read(const std::string& identity) const {
+    if (auto exact = recent_exports().read(export_path(folder_, identity))) return exact;
+    for (const std::string& path : exports_with_fewer_checksums(folder_, identity))
+      if (auto earlier = recent_exports().read(path)) return earlier;
+    return nullptr;
+  }
+
   std::string directory_;
   Environment environment_;
   std::string folder_;
@@ -177,10 +211,15 @@ class Exporter {
   }
 
   // False if the cache is current, or after a fault.
-  bool update(const ProviderAddress& address, const ProviderLock& lock, const std::string& path) {
+  bool update(const ProviderAddress& address, const ProviderLock& lock, const std::string& folder) {
+    const std::string identity = export_identity(address, lock);
+    const std::string path = export_path(folder, identity);
+    const std::string named = path + std::string(kIdentityExtension);
     // A later release of the program may print more, such as actions.
     const std::string stamp = path + ".by";
-    if (is_at_least(load::read_file(stamp).text, release_) && recent_exports().read(path) != nullptr) return false;
+    if (is_at_least(load::read_file(stamp).text, release_) && load::read_file(named).text == identity &&
+        recent_exports().read(path) != nullptr)
+      return false;
     write(fmt::format("{}/{}", scratch_, install::kLockFileName), LockFile{{{address, lock}}, writer_}.text());
     write(scratch_ + "/main.tf",
           fmt::format("terraform {{\n  required_providers {{\n    p = {{ source = \"{}\" }}\n  }}\n}}\n",
@@ -192,6 +231,7 @@ class Exporter {
       fault_ = fmt::format("`{}` printed no schema for `{}`", program_, address.short_text());
     write(path, text);
     write(stamp, release_);
+    write(named, identity);
     return fault_.empty();
   }
 
@@ -276,8 +316,7 @@ SchemaExport export_schemas(const std::string& directory, const Environment& env
   const std::string lock_path = fmt::format("{}/{}", environment.resolve(directory), install::kLockFileName);
   Exporter exporter(directory, environment, install::lock_file_writer(load::read_file(lock_path).text), scratch);
   SchemaExport out;
-  for (const auto& [address, locked] : lock.providers)
-    out.has_news |= exporter.update(address, locked, export_path(folder, address, locked));
+  for (const auto& [address, locked] : lock.providers) out.has_news |= exporter.update(address, locked, folder);
   out.fault = exporter.fault();
   return out;
 }
