@@ -46,6 +46,20 @@ class CommonCauses(ProjectCase):
                 "count = 1")})
         self.assertEqual(self.failures(), [("live/south/main.tf", 1, {"live/south": []})])
 
+    def test_a_null_in_a_template_names_its_attribute(self):
+        module = "".join(f'variable "{name}" {{}}\n' for name in "abc") + block(
+            'variable "queues"', "type = map(object({ suffix = optional(string), kind = optional(string, \"q\") }))")
+        arguments = block('module "m"', 'source = "../../modules/access"', 'a = "a"', "b = true", 'c = "c"',
+                          "queues = { jobs = {} }")
+        for part in "each.value.suffix", "local.queues[each.key].suffix":
+            self.write({"live/north/main.tf": "", "live/south/main.tf": arguments, "modules/access/main.tf": (
+                module + block("locals", "queues = { for k, v in var.queues : k => v if var.b }") +
+                block('resource "terraform_data" "a"', "for_each = local.queues",
+                      'input = "${var.a}-${var.c}-${each.value.kind}-${%s}"' % part))})
+            self.assertEqual(self.failures(), [("live/south/main.tf", 6, {"live/south": []})])
+            said = self.says("check -fail-on=failure ./...", "attribute `suffix` is optional", code=1)
+            self.assertNotIn("depends on this argument", said)
+
     def test_several_callers_leave_it_in_the_module(self):
         self.write("live/north/main.tf", caller("{ sales = 2 }"))
         for name, _, roots in self.failures():

@@ -158,6 +158,10 @@ void ValueFindings::find_cause(Diagnostic& d) const {
   const bool is_installed = c_.sources.name(d.range.file).find(".terraform/modules/") != std::string_view::npos;
   if (is_installed || !arguments.empty())
     d.notes.push_back({d.range, is_quirk(d.kind) ? "it happens here" : "it fails here"});
+  if (const auto null =
+          d.kind == diag::PlanWouldFail.kind ? find_null_attribute(*c_.program, d.address, d.range) : std::nullopt)
+    d.notes.push_back({null->variable->range, fmt::format("its attribute `{}` is optional, and null unless it is set",
+                                                          c_.program->text(null->name))});
   if (!arguments.empty()) d.argument = arguments.front();
   for (size_t i = 1; i < std::min(arguments.size(), kMostArguments); ++i)
     d.notes.push_back({arguments[i], "it depends on this argument"});
