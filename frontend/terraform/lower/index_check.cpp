@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
 #include <llvm/ADT/STLFunctionalExtras.h>
 
 #include "frontend/terraform/lower/index_mismatches.h"
@@ -16,6 +15,7 @@
 #include "ir/base/isolation.h"
 #include "ir/base/slips.h"
 #include "ir/diagnostics/index.h"
+#include "ir/schema/index_verdict.h"
 
 namespace pravo::lower {
 
@@ -75,10 +75,7 @@ class IndexCheck {
     if (is_proved || is_slip) return suggest(add_mistake(mismatch, match.names.title()), mismatch);
     // The root's release lies between the two, and may well be like the later one.
     if (match.is_distant || std::ranges::any_of(accepting, &IndexMatch::Other::is_later)) return;
-    const std::string doubt = !accepting.empty()
-                                  ? fmt::format("release {} accepts this", accepting.front()->names.version())
-                              : match.is_earlier ? "earlier releases are not known"
-                                                 : "later releases are not known";
+    const std::string doubt = doubt_about(match, accepting);
     suggest(shared_.diags.emit(mismatch.range, diag::PossibleMismatch, match.names.title(), mismatch.text, doubt),
             mismatch);
   }

@@ -324,7 +324,7 @@ class Providers(Checked):
                 'resource "tls_private_key" "a"', "for_each = var.keys", "algorithm = each.key")}
         self.write({f"live/{name}": text for name, text in files.items()})
         self.terraform("init", cwd="live")
-        self.assertEqual(self.findings("./..."), [])
+        self.finds("disallowed-value", "`DSA`", "-fail-on=error", "./...", code=0)
         self.finds("provider-rejects", '`tls_private_key.a["DSA"]`, with environment `prod`)', "-providers", "./...")
         self.terraform("validate", cwd="live")
         self.terraform("plan", "-var-file=env/prod.tfvars", cwd="live", code=1)

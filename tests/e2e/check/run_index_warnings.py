@@ -135,6 +135,9 @@ def other_releases(parent):
                  ["misspelt-argument ami"])
     note, = Repository(parent, requires("~> 6.0") + instance("novelty = 1")).diagnostics("possible-mismatch")
     expect("the note names the release", INDEXED in note["summary"] and note["class"] == "unchecked", note)
+    between = requires("3.113.0", "azurerm") + block('resource "azurerm_resource_group" "a"', novelty="1")
+    note, = Repository(parent, between).diagnostics("possible-mismatch")
+    expect("the note knows of the next release", "the releases between it and 4." in note["summary"], note)
     request = BOOT + block('resource "tls_cert_request" "r"', private_key_pem_wo="var.boot",
                            private_key_pem_wo_version="1")
     for pin in ("", requires(">= 4.3", "tls")):

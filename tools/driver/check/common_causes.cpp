@@ -84,7 +84,8 @@ bool message_lacks_environment(const Finding& finding) {
 }  // namespace
 
 bool has_cause(DiagnosticKind kind) {
-  return kind == diag::PlanWouldFail.kind || kind == diag::ApplyWouldFail.kind || kind == diag::ProviderRejects.kind;
+  return kind == diag::PlanWouldFail.kind || kind == diag::ApplyWouldFail.kind || kind == diag::ProviderRejects.kind ||
+         kind == diag::DisallowedValue.kind || kind == diag::PossiblyDisallowedValue.kind;
 }
 
 void merge_common_causes(std::vector<Finding>& findings, bool names_roots) {

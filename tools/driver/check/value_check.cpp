@@ -14,6 +14,7 @@
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "runtime/validate/validate.h"
+#include "tools/driver/check/allowed_values.h"
 #include "tools/driver/check/uncertain_errors.h"
 #include "tools/driver/check/value_findings.h"
 #include "tools/driver/check/value_sets.h"
@@ -36,10 +37,12 @@ class ValueCheck {
   };
 
   // `providers` may be null. With `secrets`, their values are marked.
-  ValueCheck(CheckedRoot& root, Compilation& compilation, provider::Registry* providers, passes::SecretSources* secrets)
+  ValueCheck(CheckedRoot& root, Compilation& compilation, provider::Registry* providers, AllowedValues& allowed,
+             passes::SecretSources* secrets)
       : root_(root),
         c_(compilation),
         providers_(providers),
+        allowed_(allowed),
         files_(root.directory, c_.environment, c_.program->dialect),
         evaluation_(*c_.program, c_.refactorings, &root.schemas, files_,
                     Environment({}, c_.environment.resolve(root.directory)).absolute_directory()),
@@ -117,13 +120,18 @@ class ValueCheck {
 
   void inspect(const runtime::EvaluatedInstance& instance) {
     offline_->add(instance);
+    allowed_.add(instance);
     if (providers_ != nullptr) instances_.push_back(instance);
   }
 
   void take(const PartialEvaluation::Outcome& outcome, const ValueSet* values) {
     for (const Diagnostic& d : offline_->take_findings())
       findings_.add(d.kind == diag::RivalBlocks.kind ? d.kind : diag::ApplyWouldFail.kind, d, values);
-    if (is_only_for_rules()) return;
+    if (!is_only_for_rules()) take_failures(outcome, values);
+    allowed_.take_findings(values, findings_);
+  }
+
+  void take_failures(const PartialEvaluation::Outcome& outcome, const ValueSet* values) {
     complete_ = complete_ && outcome.complete;
     for (const Diagnostic& d : outcome.failures.all()) findings_.add(diag::PlanWouldFail.kind, d, values);
     for (const Diagnostic& d : outcome.mistakes.all()) findings_.add_misspelling(d, values);
@@ -144,6 +152,7 @@ class ValueCheck {
   CheckedRoot& root_;
   Compilation& c_;
   provider::Registry* providers_;
+  AllowedValues& allowed_;
   SourceFiles files_;
   PartialEvaluation evaluation_;
   std::optional<preflight::OfflineRules> offline_;
@@ -188,16 +197,24 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
         set.environment->open_variables.empty())
       root.guesses.push_back(*set.environment);
   root.is_stopped_by_errors |= has_work && !evaluates;
+  AllowedValues allowed(root, compilation);
+  if (!evaluates) {
+    ValueFindings findings(compilation);
+    allowed.add_literals(findings);
+    findings.report();
+  }
   if (evaluates) {
-    auto [findings, obstacles] = ValueCheck(root, compilation, root.providers.get(), nullptr).run(sets, rules);
+    auto [findings, obstacles] = ValueCheck(root, compilation, root.providers.get(), allowed, nullptr).run(sets, rules);
     // Marks can change what fails, so guessed ones only decide what the messages show.
     if (!findings.empty()) {
       passes::SecretSources secrets = find_secret_sources(compilation, root.directory, &root.schemas);
       findings.reword(ValueCheck(root, compilation,
-                                 findings.has(diag::ProviderRejects.kind) ? root.providers.get() : nullptr, &secrets)
+                                 findings.has(diag::ProviderRejects.kind) ? root.providers.get() : nullptr, allowed,
+                                 &secrets)
                           .run(sets, rules)
                           .findings);
     }
+    allowed.add_literals(findings);
     findings.report();
     for (const ValueSet& set : sets)
       if (set.environment && !set.environment->unit.empty() && !set.has_errors)

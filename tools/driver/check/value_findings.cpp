@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/mistakes.h"
@@ -20,6 +21,18 @@
 #include "tools/driver/compile/error_ranges.h"
 
 namespace pravo::driver {
+
+namespace {
+
+bool is_about_allowed_values(DiagnosticKind kind) {
+  return kind == diag::DisallowedValue.kind || kind == diag::PossiblyDisallowedValue.kind;
+}
+
+std::tuple<uint32_t, uint32_t, std::string> key_of_disallowed(SourceRange at, DiagnosticKind kind) {
+  return {at.file.index, at.begin, std::string(diagnostic_id(kind))};
+}
+
+}  // namespace
 
 void ValueFindings::Entry::add(const ValueSet* set) {
   if (set == nullptr || std::ranges::count(values, set->description) > 0) return;
@@ -38,6 +51,10 @@ std::string ValueFindings::Entry::circumstances() const {
 }
 
 void ValueFindings::Entry::withhold() {
+  if (hidden) {
+    failure = *hidden;
+    return;
+  }
   failure.address = passes::without_keys(failure.address);
   if (is_quirk(kind)) return;  // it quotes no value
   failure.message = kind == diag::SameUniqueName.kind      ? "another instance has the same unique name"
@@ -81,6 +98,18 @@ void ValueFindings::add_misspelling(const Diagnostic& mistake, const ValueSet* v
   if (!misspellings_.contains(mistake.subject)) add(mistake.kind, mistake, values);
 }
 
+void ValueFindings::add_disallowed(Diagnostic shown, Diagnostic hidden, const ValueSet* values) {
+  const auto key = key_of_disallowed(shown.range, shown.kind);
+  entries_.try_emplace(key, Entry{.kind = shown.kind, .failure = std::move(shown), .hidden = std::move(hidden)})
+      .first->second.add(values);
+}
+
+void ValueFindings::add_literal(Diagnostic d) {
+  if (entries_.contains(key_of_disallowed(d.range, diag::DisallowedValue.kind))) return;
+  const auto key = key_of_disallowed(d.range, d.kind);
+  entries_.try_emplace(key, Entry{.kind = d.kind, .failure = std::move(d), .is_literal = true});
+}
+
 void ValueFindings::confirm(const Diagnostic& failure, const ValueSet* values) {
   for (const Diagnostic& d : uncertain_) {
     // Unknown values spread marks, so that other failures prove no leak.
@@ -102,6 +131,19 @@ void ValueFindings::note_rejected(const Diagnostics& failures) {
 
 bool ValueFindings::has(DiagnosticKind kind) const {
   return std::ranges::any_of(entries_, [&](const auto& entry) { return entry.second.kind == kind; });
+}
+
+bool ValueFindings::has_refusal_at(SourceRange range) const {
+  return std::ranges::any_of(entries_, [&](const auto& entry) {
+    return entry.second.kind == diag::ApplyWouldFail.kind && is_same_place(entry.second.failure.range, range);
+  });
+}
+
+bool ValueFindings::has_answer_for(std::string_view resource) const {
+  return std::ranges::any_of(entries_, [&](const auto& entry) {
+    return entry.second.kind == diag::ProviderRejects.kind &&
+           passes::without_keys(entry.second.failure.address).ends_with(resource);
+  });
 }
 
 void ValueFindings::reword(ValueFindings redacted) {
@@ -133,11 +175,15 @@ void ValueFindings::report() {
     Diagnostic& d = entry.failure;
     // A build step may create the file before the plan.
     if (d.kind != diag::MissingFile.kind) d.kind = entry.kind;
-    d.severity = entry.is_rejected ? Severity::Error : Severity::Warning;
+    d.severity = entry.is_rejected                              ? Severity::Error
+                 : d.kind == diag::PossiblyDisallowedValue.kind ? Severity::Note
+                                                                : Severity::Warning;
     d.cause = DiagnosticCause::Unspecified;
-    if (has_cause(d.kind)) d.subject = d.message;
-    d.message += fmt::format(" ({})", entry.circumstances());
+    if (has_cause(d.kind) && !is_about_allowed_values(d.kind)) d.subject = d.message;
+    if (!entry.is_literal) d.message += fmt::format(" ({})", entry.circumstances());
     d.environments = std::move(entry.environments);
+    // No set of values reaches it, and the user cannot edit it.
+    if (entry.values.empty() && is_installed(d.range)) d.doubt = Doubt::Harmless;
     find_cause(d);
     c_.diags.add(std::move(d));
   }
@@ -149,14 +195,17 @@ bool ValueFindings::is_explained(SourceRange range) const {
   return std::any_of(first, last, [&](const auto& other) { return is_same_place(other.second, range); });
 }
 
+bool ValueFindings::is_installed(SourceRange range) const {
+  return range.valid() && c_.sources.name(range.file).contains(".terraform/modules/");
+}
+
 void ValueFindings::find_cause(Diagnostic& d) const {
   constexpr size_t kMostArguments = 5;
   if (!d.range.valid()) return;
   std::vector<SourceRange> arguments;
-  if (has_cause(d.kind) && d.severity != Severity::Error)
+  if (has_cause(d.kind) && !is_about_allowed_values(d.kind) && d.severity != Severity::Error)
     arguments = find_causing_arguments(*c_.program, d.address, d.range);
-  const bool is_installed = c_.sources.name(d.range.file).find(".terraform/modules/") != std::string_view::npos;
-  if (is_installed || !arguments.empty())
+  if (is_installed(d.range) || !arguments.empty())
     d.notes.push_back({d.range, is_quirk(d.kind) ? "it happens here" : "it fails here"});
   if (const auto null =
           d.kind == diag::PlanWouldFail.kind ? find_null_attribute(*c_.program, d.address, d.range) : std::nullopt)
@@ -166,7 +215,8 @@ void ValueFindings::find_cause(Diagnostic& d) const {
   for (size_t i = 1; i < std::min(arguments.size(), kMostArguments); ++i)
     d.notes.push_back({arguments[i], "it depends on this argument"});
   // In an installed module there is nothing to edit, and no place for a suppression.
-  if (!is_installed) return;
+  if (!is_installed(d.range)) return;
+  d.fixes.clear();
   for (const ModuleCallInfo* call : calls_leading_to(*c_.program, d.address)) {
     d.range = call->range;
     if (!is_own_code(c_.program->body(call->target))) return;
