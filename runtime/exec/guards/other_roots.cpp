@@ -21,6 +21,9 @@ namespace {
 using preflight::ObjectKeys;
 using preflight::Sameness;
 
+constexpr std::string_view kLeaveValue =
+    "to keep the value, leave it in this root, and give it to the other one as an output";
+
 // For an object that stays, these are enough to tell which one it is, and where it lies.
 Value string_attributes(const Value& object) {
   std::vector<std::pair<Str, Value>> out;
@@ -39,12 +42,22 @@ Value global_ids(const Value& object) {
   return Value::object(std::move(out));
 }
 
-std::vector<std::string> open_arguments(const ObjectKeys& create) {
+using AttributeTest = bool (*)(const SchemaAttribute&, const Value&);
+
+bool is_open_argument(const SchemaAttribute& attribute, const Value& value) {
+  return !attribute.computed && value.is_unknown();
+}
+
+bool is_computed_secret(const SchemaAttribute& attribute, const Value& value) {
+  return attribute.computed && !attribute.optional && attribute.sensitive && value.kind() == ValueKind::String &&
+         !value.as_string().empty();
+}
+
+std::vector<std::string> attributes_where(const ObjectKeys& object, AttributeTest holds) {
   std::vector<std::string> out;
-  if (create.schema == nullptr || !create.value.is_keyed()) return out;
-  for (const SchemaAttribute& attribute : create.schema->attributes)
-    if (const Value* value = create.value.find(attribute.name);
-        !attribute.computed && value != nullptr && value->is_unknown())
+  if (object.schema == nullptr || !object.value.is_keyed()) return out;
+  for (const SchemaAttribute& attribute : object.schema->attributes)
+    if (const Value* value = object.value.find(attribute.name); value != nullptr && holds(attribute, *value))
       out.emplace_back(attribute.name);
   return out;
 }
@@ -89,6 +102,26 @@ bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& 
       .address(outer.address);
   Hazard& hazard = add_hazard_of_root(outer, found, "to destroy it with its contents", out);
   if (inner.is_protected) hazard.sign = Hazard::Sign::Protection;
+  return true;
+}
+
+// An API returns some secrets only once. After the move no state would have them, and their users would get null.
+bool report_lost_secret(const ObjectOfRoot& forget, const ObjectOfRoot& other, std::vector<Hazard>& out) {
+  const Value& imported = other.object->keys.value;
+  const auto lost = std::ranges::find_if(forget.object->secrets, [&](const std::string& name) {
+    const Value* value = imported.is_keyed() ? imported.find(name) : nullptr;
+    return value == nullptr || is_unset(*value);
+  });
+  if (other.object->use != RootObject::Use::Import || lost == forget.object->secrets.end() ||
+      forget.object->keys.type != other.object->keys.type || sameness_of_roots(forget, other) < Sameness::Possible)
+    return false;
+  Diagnostics found;
+  found
+      .emit({}, diag::ImportMissing, forget.object->address, other.root->label,
+            fmt::format("imports it as `{}` without its `{}`", other.object->address, *lost))
+      .address(forget.object->address)
+      .help(std::string(kLeaveValue));
+  add_hazard_of_root(*forget.object, found, "if nothing needs that value", out).stake = Stake::Secret;
   return true;
 }
 
@@ -141,7 +174,7 @@ bool report_wanted_as(Sameness same, const ObjectOfRoot& destroy, const ObjectOf
                     fmt::format("{} it again as `{}`", who, wanted.object->address))
        : found.emit({}, diag::DestroyStillUsed, lost.address, fmt::format("{} as `{}`", who, wanted.object->address)))
       .address(lost.address)
-      .help(lost.advice + (use == Create && lost.keys.is_remote ? ", and import it in the other root" : ""));
+      .help(lost.advice + (use == Create && lost.can_be_imported ? ", and import it in the other root" : ""));
   Hazard& hazard = add_hazard_of_root(lost, found, "to destroy it with its contents", out);
   // A create that comes first may take over the object, which the destroy then deletes.
   const bool may_take_over = use == Create && !std::ranges::contains(wanted.root->earlier, destroy.root->label);
@@ -219,7 +252,10 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
       keys.value = global_ids(keys.value);
       if (keys.value.length() == 0) return;
     }
-    std::vector<std::string> open = use == Create ? open_arguments(keys) : std::vector<std::string>();
+    std::vector<std::string> open = attributes_where(keys, is_open_argument);
+    std::vector<std::string> secrets = attributes_where(keys, is_computed_secret);
+    const Stake of_type = secrets.empty() ? Stake::None : stakes.of_type(change.provider, keys.type);
+    const bool can_be_imported = keys.is_remote && of_type != Stake::Secret && of_type != Stake::Expiring;
     const InstanceObject* record = prior_object(plan, change);
     const NodeIndex node = declared_block(with.graph, change.address.resource);
     const std::string block = may_move ? change.address.resource.local_text() + change.address.key.to_string() : "";
@@ -231,10 +267,9 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
     keys.schema = nullptr;
     if (!may_move) keys.value = string_attributes(keys.value);
     // Most generated values cannot be imported.
-    const std::string advice =
-        use > Forget     ? ""
-        : keys.is_remote ? (use == Forget ? "" : shown(how_to_forget(with, change)))
-                         : "to keep the value, leave it in this root, and give it to the other one as an output";
+    const std::string advice = use > Forget      ? ""
+                               : can_be_imported ? (use == Forget ? "" : shown(how_to_forget(with, change)))
+                                                 : std::string(kLeaveValue);
     out.objects.push_back(
         {use, shown(change.address.to_string()), std::move(keys), comes_back, advice, block,
          (record != nullptr && record->prevent_destroy) || (node != kNoNode && with.graph.info(node).prevent_destroy),
@@ -242,7 +277,9 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
     RootObject& added = out.objects.back();
     added.is_undeclared = node == kNoNode;
     added.open_arguments = std::move(open);
-    if (may_move && use != Create && added.keys.is_remote && change.deposed.empty() &&
+    added.secrets = std::move(secrets);
+    added.can_be_imported = can_be_imported;
+    if (may_move && use != Create && can_be_imported && change.deposed.empty() &&
         !plan.review.renames.contains(change.address.to_string()))
       add_import(with, book, change, added);
   };
@@ -277,9 +314,10 @@ std::vector<std::vector<Hazard>> find_hazards_between(std::span<const RootObject
           for (const std::string_view id : enclosing_ids(object.keys.id))
             contents.emplace(id, ObjectOfRoot{&root, &object});
   const auto judge = [&](const ObjectOfRoot& own, std::vector<Hazard>& hazards) {
-    const auto report = own.object->use == Destroy ? report_wanted_elsewhere
-                        : own.object->use == Keep  ? report_managed_twice
-                                                   : report_created_twice;
+    const auto report = own.object->use == Destroy  ? report_wanted_elsewhere
+                        : own.object->use == Forget ? report_lost_secret
+                        : own.object->use == Keep   ? report_managed_twice
+                                                    : report_created_twice;
     for (const std::string& key : search_keys(*own.object))
       for (auto [at, end] = wanted.equal_range(key); at != end; ++at)
         if (at->second.root != own.root && report(own, at->second, hazards)) return;
@@ -289,7 +327,7 @@ std::vector<std::vector<Hazard>> find_hazards_between(std::span<const RootObject
   std::vector<std::vector<Hazard>> out(roots.size());
   for (size_t i = 0; i < roots.size(); ++i)
     for (const RootObject& object : roots[i].objects)
-      if (object.use != Import && object.use != Read && object.use != Forget) judge({&roots[i], &object}, out[i]);
+      if (object.use != Import && object.use != Read) judge({&roots[i], &object}, out[i]);
   return out;
 }
 

@@ -28,6 +28,9 @@ struct RootObject {
   bool is_undeclared = false;  // its block is gone, so a `removed` block can forget it
   // Of a create: the arguments whose values are known only after the apply, such as the id of a new parent.
   std::vector<std::string> open_arguments{};
+  // Of one that leaves: the attributes with a secret that its provider has computed.
+  std::vector<std::string> secrets{};
+  bool can_be_imported = false;  // it is remote, and no key or token whose secret only its create has returned
 };
 
 struct RootObjects {

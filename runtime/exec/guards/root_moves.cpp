@@ -67,8 +67,19 @@ class MoveSearch {
     return std::move(found_);
   }
 
+  // After find(): each object that several others fit equally well, with one of those.
+  std::vector<Move> lookalikes() const {
+    std::vector<Move> out;
+    for (const ObjectOfRoot& old : leaving_)
+      if (const auto all = candidates_of(old, keys_of_renamed, std::bind_front(&MoveSearch::is_alike, this));
+          !all.empty())
+        out.emplace_back(old, all.begin()->second);
+    return out;
+  }
+
  private:
   using KeysOf = std::vector<std::string> (*)(const RootObject&);
+  using Matches = llvm::function_ref<bool(const ObjectOfRoot& old, const ObjectOfRoot& create)>;
 
   // An argument that named an object, and is now unknown, will name another one unless that object moves too.
   bool is_alike(const ObjectOfRoot& old, const ObjectOfRoot& create) const {
@@ -82,17 +93,23 @@ class MoveSearch {
            has_planned_arguments(*old.object, *create.object);
   }
 
-  void add_unique(KeysOf keys_of, llvm::function_ref<bool(const ObjectOfRoot&, const ObjectOfRoot&)> matches) {
+  std::map<const RootObject*, ObjectOfRoot> candidates_of(const ObjectOfRoot& old, KeysOf keys_of,
+                                                          Matches matches) const {
+    std::map<const RootObject*, ObjectOfRoot> out;
+    for (const std::string& key : paired_.contains(old.object) ? std::vector<std::string>() : keys_of(*old.object))
+      for (auto [at, end] = creates_.equal_range(key); at != end; ++at)
+        if (const ObjectOfRoot& create = at->second; create.root != old.root && !paired_.contains(create.object) &&
+                                                     create.object->keys.type == old.object->keys.type &&
+                                                     matches(old, create))
+          out.emplace(create.object, create);
+    return out;
+  }
+
+  void add_unique(KeysOf keys_of, Matches matches) {
     std::vector<Move> moves;
     std::map<const RootObject*, size_t> counts;
     for (const ObjectOfRoot& old : leaving_) {
-      std::map<const RootObject*, ObjectOfRoot> candidates;
-      for (const std::string& key : paired_.contains(old.object) ? std::vector<std::string>() : keys_of(*old.object))
-        for (auto [at, end] = creates_.equal_range(key); at != end; ++at)
-          if (const ObjectOfRoot& create = at->second; create.root != old.root && !paired_.contains(create.object) &&
-                                                       create.object->keys.type == old.object->keys.type &&
-                                                       matches(old, create))
-            candidates.emplace(create.object, create);
+      std::map<const RootObject*, ObjectOfRoot> candidates = candidates_of(old, keys_of, matches);
       // Each instance of a module has the same blocks.
       if (candidates.size() > 1)
         std::erase_if(candidates, [&](const auto& one) { return one.first->address != old.object->address; });
@@ -131,10 +148,17 @@ void report_forget(const Move& move, std::vector<Hazard>& out) {
       .emit({}, diag::ImportMissing, old.object->address, other.root->label,
             fmt::format("{} it again as `{}`", is_certain ? "creates" : "seems to create", other.object->address))
       .address(old.object->address)
-      .help(old.object->keys.is_remote
+      .help(old.object->can_be_imported
                 ? "to keep the object, import it in that root; `-generate-moves-out` writes the block"
                 : old.object->advice);
   add_hazard_of_root(*old.object, found, "to forget it anyway", out).sign = Hazard::Sign::Contradiction;
+}
+
+void report_move(const Move& move, std::vector<Hazard>& out) {
+  if (move.first.object->use == RootObject::Use::Forget)
+    report_forget(move, out);
+  else if (sameness_of_roots(move.first, move.second) < preflight::Sameness::Possible)
+    report_wanted_as(preflight::Sameness::Possible, move.first, move.second, out);
 }
 
 // An id is that of one environment, so the others must pass over the block.
@@ -153,13 +177,11 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots) {
     return out[static_cast<size_t>(one.root - roots.data())];
   };
   std::set<std::pair<const RootObjects*, std::string>> removed;
-  for (const Move& move : MoveSearch(roots).find()) {
+  MoveSearch search(roots);
+  for (const Move& move : search.find()) {
     const RootObject& old = *move.first.object;
     const RootObject& create = *move.second.object;
-    if (old.use == RootObject::Use::Forget)
-      report_forget(move, of(move.first).hazards);
-    else if (sameness_of_roots(move.first, move.second) < preflight::Sameness::Possible)
-      report_wanted_as(preflight::Sameness::Possible, move.first, move.second, of(move.first).hazards);
+    report_move(move, of(move.first).hazards);
     if ((old.import_id.is_null() && old.import_identity.is_null()) || !can_be_written(old) || !can_be_written(create))
       continue;
     const std::optional<std::string>& condition = move.second.root->condition;
@@ -175,6 +197,7 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots) {
       of(move.first).blocks +=
           fmt::format("removed {{\n  from = {}\n\n  lifecycle {{\n    destroy = false\n  }}\n}}\n\n", block);
   }
+  for (const Move& move : search.lookalikes()) report_move(move, of(move.first).hazards);
   return out;
 }
 

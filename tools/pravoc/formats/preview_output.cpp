@@ -24,6 +24,8 @@ std::string preview_summary(const driver::Preview& preview) {
   std::map<RootPreview::Status, size_t> roots;
   for (const RootPreview& root : preview.roots) {
     ++roots[root.status];
+    total.import += root.counts.import;
+    total.forget += root.counts.forget;
     total.add += root.counts.add;
     total.change += root.counts.change;
     total.destroy += root.counts.destroy;
@@ -36,9 +38,12 @@ std::string preview_summary(const driver::Preview& preview) {
     parts.push_back(
         fmt::format("{} {}", count, status == RootPreview::Status::Changes ? "with changes" : status_text(status)));
   if (parts.empty()) return "No root is selected.";
+  std::string others;
+  for (const auto& [name, count] :
+       {std::pair<std::string_view, size_t>{"Moves", moves}, {"Imports", total.import}, {"To forget", total.forget}})
+    if (count > 0) others += fmt::format(" {}: {}.", name, count);
   return fmt::format("Roots: {}. In total: {} to add, {} to change, {} to destroy, {} deferred.{}",
-                     fmt::join(parts, ", "), total.add, total.change, total.destroy, deferred,
-                     moves == 0 ? "" : fmt::format(" Moves: {}.", moves));
+                     fmt::join(parts, ", "), total.add, total.change, total.destroy, deferred, others);
 }
 
 std::string root_label(const RootPreview& root) {

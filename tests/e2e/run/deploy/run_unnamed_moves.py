@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 40
+# ctest-cost: 60
 """Objects without a name move to another root under other block names, with the real AWS provider."""
 import unittest
 
@@ -32,12 +32,31 @@ class UnnamedMoves(Roots):
         return sorted(resource["values"]["id"]
                       for resource in self.json("show", "-json", cwd=root)["values"]["root_module"]["resources"])
 
-    def test_a_network_and_a_key(self):
+    def start(self, text):
         self.environment["AWS_ENDPOINT_URL"] = self.enterContext(aws_server.Server()).url
-        self.write({"old/aws.tf": PROVIDER, "new/aws.tf": PROVIDER, "old/main.tf": network("main") + key("main")})
+        self.write({"old/aws.tf": PROVIDER, "new/aws.tf": PROVIDER, "old/main.tf": text})
         self.pravoc("init", "./...")
         self.apply("old")
-        before = self.ids("old")
+        return self.ids("old")
+
+    def test_what_no_import_can_move(self):
+        """Two keys look alike, and only the create of an access key returns its secret."""
+        user = block('resource "aws_iam_user" "ci"', 'name = "ci"')
+        access = block('resource "aws_iam_access_key" "ci"', 'user = "ci"', "%s")
+        self.start(key("a") + key("b") + user + access % "depends_on = [aws_iam_user.ci]")
+        self.write({"old/main.tf": user, "new/main.tf": key("one") + key("two") + access % ""})
+        self.assertNotIn("import {", self.says("plan ./...", "give it to the other one as an output", *(
+            f"error: this plan destroys `aws_{name}`" for name in ("kms_key.a", "kms_key.b", "iam_access_key.ci")),
+            code=1))
+        known = self.json("show", "-json", cwd="old")["values"]["root_module"]["resources"][0]["values"]
+        self.write({"old/main.tf": key("a") + key("b") + user + block(
+            "removed", "from = aws_iam_access_key.ci", "lifecycle { destroy = false }"),
+            "new/main.tf": access % "" + block("import", "to = aws_iam_access_key.ci", f'id = "{known["id"]}"')})
+        self.assertNotIn(known["secret"], self.says("plan ./...", "without its `secret` [import-missing]", code=1))
+        self.says("plan -allow-destroy=aws_iam_access_key.ci ./...", "Imports: 1. To forget: 1.")
+
+    def test_a_network_and_a_key(self):
+        before = self.start(network("main") + key("main"))
 
         self.write("new/main.tf", network("shared") + block(
             "import", "to = aws_vpc.shared", f'id = "{before[-1]}"'))
