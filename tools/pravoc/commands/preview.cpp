@@ -73,6 +73,8 @@ bool write_proposed_moves(const driver::Preview& preview, const std::string& nam
   return true;
 }
 
+bool is_unchanged(const driver::RootPreview& root) { return root.status == driver::RootPreview::Status::Unchanged; }
+
 // `apply DIR/...` plans each root twice.
 bool is_repeated_warning(const affected::AffectedRoot& root, const Diagnostic& d) {
   static std::set<std::string> told;
@@ -146,11 +148,11 @@ RunOptions for_several_roots(RunOptions options) {
 }
 
 std::optional<driver::Preview> make_preview(const RunOptions& options, driver::PreviewUse use, Session& session) {
+  const affected::RootQuery query = root_query(options.roots, options.since, options.only);
   driver::Preview preview = [&] {
     driver::PreviewHost host = preview_host(session);
     const RootsLine line("Planning", session, host);
-    return driver::preview_roots(root_query(options.roots, options.since, options.only), for_several_roots(options),
-                                 host, use);
+    return driver::preview_roots(query, for_several_roots(options), host, use);
   }();
   if (!preview.listing.error.empty()) {
     report_error(session, diag::AffectedFailed.kind, preview.listing.error);
@@ -159,6 +161,10 @@ std::optional<driver::Preview> make_preview(const RunOptions& options, driver::P
   // The plans have shown which of the possible links exist.
   std::erase_if(preview.listing.cycles, [](const affected::Cycle& cycle) { return !cycle.certain; });
   session.err().write(affected_warnings(preview.listing, false));
+  // A pattern accepts a mistyped name, and a repeated destroy must succeed.
+  if (preview.destroy && !query.environment.empty() && std::ranges::all_of(preview.roots, is_unchanged))
+    print_note(fmt::format("the environment `{}` has no objects; if you expected some, check its name",
+                           printable(query.environment)));
   return preview;
 }
 
@@ -177,9 +183,6 @@ bool run_preview(const RunOptions& options, Session& session) {
                                : options.markdown ? review_markdown(joined_review(preview))
                                                   : preview_text(preview));
   if (session.json_into) session.json_into->out().write_verbatim(preview_json(preview));
-  const auto is_unchanged = [](const driver::RootPreview& root) {
-    return root.status == driver::RootPreview::Status::Unchanged;
-  };
   if (options.detailed_exitcode && (!std::ranges::all_of(preview.roots, is_unchanged) ||
                                     !preview.listing.deleted.empty() || !preview.listing.abandoned.empty()))
     session.exit_code = kChanges;

@@ -51,7 +51,8 @@ class SeveralRoots(Roots):
         for name in "prod", "pr-7":
             self.apply(f"-environment={name}", "./...")
         self.says("destroy -auto-approve ./...", "pass `-environment` with `prod`", code=1)
-        self.pravoc("destroy", "-strict", "-auto-approve", "-environment=pr-7", "./...")
+        self.says("destroy -auto-approve -environment=pr-77 ./...", "`pr-77` has no objects")
+        self.assertNotIn("no objects", self.says("destroy -strict -auto-approve -environment=pr-7 ./..."))
         self.assertEqual(self.objects("-environment=pr-7"), ["db: terraform_data.a"])
         self.assertEqual(self.objects(), ["db: terraform_data.a", "app (prod): terraform_data.a"])
         self.pravoc("destroy", "-auto-approve", "-environment=prod", "./...")
