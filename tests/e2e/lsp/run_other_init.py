@@ -201,6 +201,8 @@ class AfterTerraform(Case):
         client.replace("main.tf", "ownr", "owner")
         self.assertIn("owns the database", client.ask("hover", "main.tf", "own|er")["contents"]["value"])
         self.assertEqual((len(self.messages(client)), self.exports()), (1, 1))
+        client.open("grant.tf", 'resource "postgresql_grant" "a" {\n  object_type = ""\n}\n')
+        self.assertIn("sequence", [item["label"] for item in client.ask("completion", "grant.tf", '= "|"')["items"]])
 
     def test_a_slip_is_shown_once_if_only_some_callers_are_initialised(self):
         call = 'module "m" {\n  source = "%s"\n}\n'

@@ -49,6 +49,19 @@ class QuickFixes(WorkspaceTest):
         self.assertEqual([finding for finding in left
                           if finding["severity"] == 1 or finding["code"] == action["diagnostics"][0]["code"]], [])
 
+    def test_a_misspelt_value_in_both_languages(self):
+        root = 'resource "aws_instance" "a" {\n  tenancy = "dedicatd"\n}\n'
+        specification = ('package e\nimport "pravo.dev/providers/hashicorp/aws"\n$aws: aws.#Provider\n'
+                         'a: $aws.#Resource.aws_instance & {tenancy: "dedicatd"}\n')
+        for name, text in ("main.tf", root), ("main.cue", specification):
+            with self.subTest(name):
+                client = self.start({name: text})
+                client.open(name)
+                self.assertIn("disallowed-value", [one["code"] for one in client.settle().get(name, [])])
+                [title] = [title for title in self.titles(name, "dedicatd") if "dedicated" in title]
+                self.choose(name, "dedicatd", title)
+                self.assertEqual(client.text(name), text.replace("dedicatd", "dedicated"))
+
     def test_required_arguments_of_a_resource(self):
         others = ('terraform {\n  required_providers {\n    aws = { version = ">= 5" }\n  }\n}\n' +
                   "".join(f'variable "{name}" {{}}\n' for name in ("role", "policy", "device_name")))
