@@ -11,7 +11,7 @@
 
 - id: pravoc-gate
   name: pravoc check -fail-on=mistake
-  description: Fail for the errors, failures and mistakes of every root module and specification of the repository
+  description: The same as pravoc-check, whatever `fail_on` says in pravoc.hcl
   language: system
   entry: pravoc check
   args: [-fail-on=mistake, ./...]

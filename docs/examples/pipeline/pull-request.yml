@@ -15,7 +15,7 @@ jobs:
         with:
           fetch-depth: 0
       - uses: OWNER/pravo@v0.6.0
-      - run: pravoc check -fail-on=mistake -format github ./...
+      - run: pravoc check -format github ./...
       # Log in to your cloud here, with a role that can only read.
       - if: ${{ !cancelled() }}
         run: |

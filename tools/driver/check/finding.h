@@ -77,6 +77,8 @@ struct FindingArgument {
   bool operator==(const FindingArgument&) const = default;
 };
 
+inline constexpr FindingClass kDefaultGate = FindingClass::Mistake;
+
 struct Finding {
   explicit Finding(DiagnosticKind k) : Finding(Diagnostic(k, {})) {}
   explicit Finding(const Diagnostic& d) : kind(d.kind), severity(d.severity), category(class_of(d)) {}
@@ -98,7 +100,7 @@ struct Finding {
   std::string cause;                       // the message without the instance and the values; never shown
   std::vector<FindingArgument> arguments;  // of its callers; one without a location if the module alone fails there
   std::vector<FindingRoot> roots;          // that it was found in
-  std::optional<FindingClass> gate;        // the last class for which `check` fails here, if one is chosen (gate.h)
+  FindingClass gate = kDefaultGate;        // the last class for which `check` fails here (gate.h)
   FindingIdentity identity;                // empty unless identify_findings() was called
   bool operator==(const Finding&) const = default;
 };
@@ -119,9 +121,9 @@ inline std::pair<FindingClass, int> report_order(const Finding& finding) {
   return {finding.category, finding.category == FindingClass::Advice && finding.kind.has(diag::kUnused) ? 1 : 0};
 }
 
-inline bool fails_gate(const Finding& finding) { return finding.gate && finding.category <= *finding.gate; }
+inline bool fails_gate(const Finding& finding) { return finding.category <= finding.gate; }
 
-// Text and the editor list such a note only on request.
+// The editor lists such a note only on request.
 inline bool lacks_remedy(const Finding& finding) {
   return finding.kind.has(diag::kNoRemedy) && finding.severity == Severity::Note;
 }

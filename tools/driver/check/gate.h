@@ -8,7 +8,7 @@
 namespace pravo::driver {
 
 // Fills in Finding::gate and CheckResult::gates. Without `option`, which is `-fail-on`, each root has the `fail_on` of
-// its settings, and a finding of several roots the strictest of theirs.
+// its settings or else kDefaultGate, and a finding of several roots the strictest of theirs.
 void set_gates(CheckResult& result, std::optional<FindingClass> option);
 
 }  // namespace pravo::driver

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <span>
 #include <string_view>
 #include <utility>
@@ -20,23 +19,6 @@ namespace {
 
 using FindingsByKind = std::map<DiagnosticKind, std::vector<const driver::Finding*>>;
 
-// Those that pass a gate, notes without a remedy, and the minor findings of an id that has too many to list.
-std::set<const driver::Finding*> unlisted_findings(const std::vector<driver::Finding>& findings, Listing listing) {
-  constexpr size_t kMostListed = 10;
-  std::set<const driver::Finding*> out;
-  FindingsByKind minor;
-  for (const driver::Finding& finding : findings) {
-    if (listing.all || listing.fails(finding)) continue;
-    if (listing.is_gated_out(finding) || driver::lacks_remedy(finding))
-      out.insert(&finding);
-    else if (listing.shortens() && finding.category >= FindingClass::Advice)
-      minor[finding.kind].push_back(&finding);
-  }
-  for (const auto& [kind, same] : minor)
-    if (same.size() > kMostListed) out.insert(same.begin(), same.end());
-  return out;
-}
-
 // Each with the findings of one id, the most frequent first.
 std::vector<std::vector<const driver::Finding*>> by_frequency(const std::vector<const driver::Finding*>& findings) {
   FindingsByKind by_kind;
@@ -44,22 +26,6 @@ std::vector<std::vector<const driver::Finding*>> by_frequency(const std::vector<
   std::vector<std::vector<const driver::Finding*>> out;
   for (auto& [kind, same] : by_kind) out.push_back(std::move(same));
   std::ranges::stable_sort(out, std::greater(), [](const auto& same) { return same.size(); });
-  return out;
-}
-
-std::string counts_by_id(const std::vector<const driver::Finding*>& findings) {
-  size_t id_width = 0;
-  for (const driver::Finding* finding : findings) id_width = std::max(id_width, diagnostic_id(finding->kind).size());
-  std::string out;
-  for (const std::vector<const driver::Finding*>& same : by_frequency(findings)) {
-    std::set<std::string_view> files;
-    for (const driver::Finding* finding : same) files.insert(finding->location.path);
-    const driver::Finding& first = *same.front();
-    out += fmt::format("{:>7}  {:<{}}", same.size(), diagnostic_id(first.kind), id_width);
-    if (!first.location.path.empty())
-      out += fmt::format("  in {}, first at {}", counted_noun(files.size(), "file"), place_text(first.location));
-    out += '\n';
-  }
   return out;
 }
 
@@ -84,9 +50,8 @@ std::string counts_by_class(const std::vector<const driver::Finding*>& findings)
 
 std::string counts_text(const std::vector<const driver::Finding*>& findings, const Terminal& terminal) {
   if (findings.empty()) return {};
-  const bool has_gate = std::ranges::any_of(findings, [](const driver::Finding* one) { return one->gate.has_value(); });
   return terminal.paint(Style::Bold, "Counted, not listed above (`-all` lists them):") + '\n' +
-         (has_gate ? counts_by_class(findings) : counts_by_id(findings)) + '\n';
+         counts_by_class(findings) + '\n';
 }
 
 // One missing declaration is an error at each of its uses. Each leak has a path of its own.
@@ -138,10 +103,14 @@ std::string counted_noun(size_t count, std::string_view noun) {
 }
 
 std::string findings_text(const std::vector<driver::Finding>& findings, Listing listing, const Terminal& terminal) {
-  const std::set<const driver::Finding*> unlisted = unlisted_findings(findings, listing);
   std::vector<driver::Finding> listed;
-  for (const driver::Finding& finding : findings)
-    if (!unlisted.contains(&finding)) listed.push_back(finding);
+  std::vector<const driver::Finding*> counted;
+  for (const driver::Finding& finding : findings) {
+    if (listing.lists(finding))
+      listed.push_back(finding);
+    else
+      counted.push_back(&finding);
+  }
   std::string out;
   if (listing.compact) {
     for (const driver::Finding& finding : listed) out += render_line(finding);
@@ -155,7 +124,7 @@ std::string findings_text(const std::vector<driver::Finding>& findings, Listing 
   const std::string secrets = listing.shortens() ? take_further_secrets(order, terminal) : "";
   driver::add_missing_excerpts(order);
   for (const driver::Finding* finding : order) out += render_text(terminal, *finding) + "\n";
-  return out + secrets + counts_text({unlisted.begin(), unlisted.end()}, terminal);
+  return out + secrets + counts_text(counted, terminal);
 }
 
 }  // namespace pravo::cli

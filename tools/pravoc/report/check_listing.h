@@ -22,8 +22,10 @@ struct Listing {
   bool fails_any(const std::vector<driver::Finding>& findings) const {
     return std::ranges::any_of(findings, [&](const driver::Finding& one) { return fails(one); });
   }
-  // Behind a gate, a finding that does not fail is only counted.
-  bool is_gated_out(const driver::Finding& finding) const { return !all && finding.gate && !fails(finding); }
+  // Advice and what was not checked are only counted, unless they fail.
+  bool lists(const driver::Finding& finding) const {
+    return all || finding.category <= FindingClass::Secret || fails(finding);
+  }
   // Whether findings that repeat each other are shortened. With -strict, each warning is a reason for the failure.
   bool shortens() const { return !all && !strict && !compact; }
 };

@@ -44,7 +44,8 @@ std::string libraries_text(const driver::CheckResult& result, Listing listing) {
 }
 
 std::string gate_text(const driver::CheckResult& result, Listing listing, const Terminal& terminal) {
-  if (result.gates.empty()) return {};
+  // The count of errors then says it all.
+  if (result.gates.empty() || result.count(Severity::Error) == result.findings.size()) return {};
   const std::string gate = result.gates.size() == 1 ? fmt::format("the gate `{}`", class_name(*result.gates.begin()))
                                                     : "the gate of its root";
   const auto failing = static_cast<size_t>(std::ranges::count_if(result.findings, driver::fails_gate));

@@ -42,7 +42,7 @@ std::string render_github(const std::vector<driver::Finding>& findings, Listing 
   // GitHub shows only the first annotations of a step, so the important ones come first.
   std::string out;
   for (const size_t i : rank_findings(findings))
-    if (!listing.is_gated_out(findings[i])) out += workflow_command(findings[i], paths);
+    if (listing.lists(findings[i])) out += workflow_command(findings[i], paths);
   return out;
 }
 

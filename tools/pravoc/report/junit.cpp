@@ -46,7 +46,7 @@ void add_junit_case(const driver::Finding& finding, Listing listing, RepositoryP
     details = fmt::format("{}:{}:{}: {}", runtime::visible_line(path), at.begin.line, at.begin.column, details);
   }
   ++suite.tests;
-  if (finding.gate ? !listing.fails(finding) : finding.severity == Severity::Note) {
+  if (!listing.fails(finding)) {
     suite.cases += fmt::format(">\n      <system-out>{}</system-out>\n", escape_junit_text(details));
   } else {
     ++suite.failures;

@@ -171,7 +171,7 @@ void add_check_command(CLI::App& app, Session& session) {
   command->add_flag("--diff", options->fix.diff, "Print what -fix would change, and write nothing")->group(kFixOptions);
   command->add_flag("--compact", options->listing.compact, "Print one line per diagnostic, for editors and scripts")
       ->group(kOutputOptions);
-  command->add_flag("--all", options->listing.all, "List every finding; by default, minor ones may only be counted")
+  command->add_flag("--all", options->listing.all, "List every finding; by default, advice is only counted")
       ->group(kOutputOptions);
   command
       ->add_flag("--as-module", options->root.as_module,
@@ -187,7 +187,7 @@ void add_check_command(CLI::App& app, Session& session) {
       ->group(kMainOptions);
   command
       ->add_option("--fail-on", options->fail_on,
-                   "Exit with an error if a finding has this class or an earlier one, and list only those findings")
+                   "Exit with an error if a finding has this class or an earlier one (default: mistake)")
       ->check(CLI::IsMember(std::vector<std::string>(kFindingClassNames.begin(), kFindingClassNames.end())))
       ->type_name("CLASS")
       ->group(kMainOptions);
