@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -12,6 +13,7 @@
 #include <fmt/format.h>
 
 #include "frontend/files/files.h"
+#include "ir/diagnostics/load.h"
 #include "ir/diagnostics/suppressible.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
@@ -41,6 +43,18 @@ std::vector<FindingIdentity> circumstances_of(const Finding& finding) {
   for (const std::string& name : environments)
     out.push_back({place.directory, fmt::format("{} ({})", place.anchor, name)});
   return out;
+}
+
+// A finding without a directory is about the command, and not about the code.
+bool may_be_recorded(const Finding& finding) {
+  if (is_suppressible(finding.kind, finding.severity)) return true;
+  return !finding.kind.has(diag::kEphemeralLeak) && !finding.identity.directory.empty() &&
+         finding.kind != diag::NoConfiguration.kind;
+}
+
+bool may_hide_findings(const Finding& finding) {
+  return finding.severity == Severity::Error && finding.kind.row().severity == Severity::Error &&
+         !is_suppressible(finding.kind.row());
 }
 
 size_t total_count(const BaselineCounts& counts) {
@@ -105,7 +119,7 @@ std::vector<Baseline::Occurrence> Baseline::occurrences(const std::vector<Findin
   std::vector<Occurrence> out;
   std::map<std::tuple<BaselineKey, uint32_t, std::string>, size_t> by_place;
   for (const Finding& finding : findings) {
-    if (!is_suppressible(finding.kind, finding.severity)) continue;
+    if (!may_be_recorded(finding)) continue;
     BaselineKey key = key_of(finding, finding.identity);
     if (finding.arguments.empty()) {
       out.push_back({std::move(key), {&finding}});
@@ -140,11 +154,11 @@ bool Baseline::is_checked(const BaselineKey& key) const {
 }
 
 BaselineCounts Baseline::without_fixed(const std::vector<Finding>& findings) const {
-  const auto may_hide_findings = [](const Finding& finding) {
-    return finding.severity == Severity::Error && finding.kind.row().severity == Severity::Error &&
-           !is_suppressible(finding.kind.row());
-  };
-  if (std::ranges::any_of(findings, may_hide_findings)) return counts_;
+  // What a recorded error hides was hidden when it was recorded, too.
+  std::vector<Finding> errors;
+  std::ranges::copy_if(findings, std::back_inserter(errors), may_hide_findings);
+  suppress(errors);
+  if (!errors.empty()) return counts_;
   BaselineCounts found = count(findings);
   BaselineCounts kept;
   for (const auto& [key, recorded] : counts_) {

@@ -30,10 +30,10 @@ class Baseline {
   // Takes CheckResult::unlinked: findings about other states may be missing there, although they are not fixed.
   void set_unlinked(std::set<std::string> directories) { unlinked_ = std::move(directories); }
 
-  // Adds the suppressible findings, and removes the entries that stale() counts.
+  // Adds the findings, except leaks of ephemeral values, and removes the entries that stale() counts.
   void update(const std::vector<Finding>& findings);
   // The number of recorded findings that are gone. Only checked and deleted directories count, and nothing does after
-  // an error, which may hide findings.
+  // a new error, which may hide findings.
   size_t stale(const std::vector<Finding>& findings) const;
   // Removes the recorded findings, and returns their number.
   size_t suppress(std::vector<Finding>& findings) const;

@@ -1,5 +1,7 @@
 #include "tools/driver/check/check_root.h"
 
+#include <algorithm>
+
 #include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/committed_values.h"
 #include "tools/driver/check/copied_files.h"
@@ -16,6 +18,7 @@
 #include "tools/driver/check/value_check.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/preflight.h"
 #include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/verdict.h"
@@ -42,6 +45,13 @@ CompileOptions root_compile_options(const RootOptions& options, CheckedRoot& roo
 
 bool is_readable_terraform(const Compilation& compilation) {
   return compilation.configuration->readable() && compilation.is_terraform();
+}
+
+// A faulty expression is unknown, but what the loader has dropped would be taken for absent.
+bool can_evaluate_with_errors(const Compilation& c) {
+  return c.program && !has_reference_cycle(c.diags) && std::ranges::none_of(c.diags.all(), [](const Diagnostic& d) {
+           return is_syntax_error(d.kind) || d.kind.has(diag::kUnreadFile);
+         });
 }
 
 void compile_root(CheckedRoot& root, const RootOptions& options, bool run_passes) {
@@ -135,6 +145,8 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   }
   compile_root(root, options, /*run_passes=*/true);
   find_uncertain_errors(compilation, options.directory);
+  if (options.has_baseline && compilation.diags.has_errors() && can_evaluate_with_errors(compilation))
+    tolerate_reported_errors(compilation);
   if (const auto rules = check_preflight(compilation, options.directory); rules && options.whole_root)
     check_with_values(root, compilation, options, *rules);
   // An editor checks slices, which have no place for a finding in a file that is not loaded.

@@ -32,6 +32,7 @@ struct RootOptions : frontend::LoadOptions {
   bool is_also_called = false;  // another root calls this one as a module
   bool keep_syntax = false;     // for queries on the result
   bool whole_root = true;       // false: the editor needs no findings of evaluation, as for a slice
+  bool has_baseline = false;    // it may hold the errors, so they must not keep the root from being evaluated
   FixDetail fixes = FixDetail::Edits;
   std::set<std::string> rotate;    // see MigrationOptions
   std::vector<std::string> units;  // if there are any, only their inputs are checked, and not the module itself

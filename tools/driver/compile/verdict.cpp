@@ -113,6 +113,13 @@ Verdict verdict_of(const Diagnostic& d, const Compilation& c) {
   return is_approximate ? Verdict{} : verdict;
 }
 
+bool is_lowered_error(const Diagnostic& d, const Compilation& c) {
+  // Without the code of an encrypted file, what it uses would be called unused.
+  if (is_encrypted_file(d) && d.range.valid() && load::is_configuration_name(c.sources.name(d.range.file)))
+    return false;
+  return verdict_of(d, c).severity != Severity::Error;
+}
+
 void reword(Diagnostic& d, const Compilation& c) {
   const Circumstances& facts = c.circumstances;
   offer_own_providers(d);
@@ -173,11 +180,14 @@ class GeneratedPlaces {
 bool is_encrypted_file(const Diagnostic& d) { return d.kind == diag::FileNotText.kind && d.subject == "git-crypt"; }
 
 void tolerate_lowered_errors(Compilation& c) {
-  c.diags.tolerate([&c](const Diagnostic& d) {
-    // Without the code of an encrypted file, what it uses would be called unused.
-    if (is_encrypted_file(d) && d.range.valid() && load::is_configuration_name(c.sources.name(d.range.file)))
-      return false;
-    return verdict_of(d, c).severity != Severity::Error;
+  c.diags.tolerate([&c](const Diagnostic& d) { return is_lowered_error(d, c); });
+}
+
+void tolerate_reported_errors(Compilation& c) {
+  std::set<DiagnosticKey> reported;
+  for (const Diagnostic& d : c.diags.all()) reported.insert(diagnostic_key(d));
+  c.diags.tolerate([&c, reported = std::move(reported)](const Diagnostic& d) {
+    return reported.contains(diagnostic_key(d)) || is_lowered_error(d, c);
   });
 }
 

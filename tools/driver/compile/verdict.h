@@ -9,6 +9,9 @@ namespace pravo::driver {
 // From here on, an error that will be reported as a warning, or not at all, stops no phase.
 void tolerate_lowered_errors(Compilation& c);
 
+// The same for the errors that have been reported so far, although they stay errors.
+void tolerate_reported_errors(Compilation& c);
+
 // Whether a diagnostic will be an error, by the circumstances that are known so far.
 bool will_have_errors(const Compilation& c);
 

@@ -73,7 +73,7 @@ std::string unchecked_units_text(const driver::CheckResult& result) {
           : fmt::format("The source is computed, missing or has errors in {}.", some_of(result.unchecked_units)));
 }
 
-// Errors cannot be suppressed, and those of a repository are often in examples and retired code.
+// The errors of a repository are often in examples and retired code.
 std::string stopped_roots_text(const driver::CheckResult& result) {
   std::vector<std::string> stopped;
   std::vector<std::string> without_state;

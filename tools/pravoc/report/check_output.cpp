@@ -30,6 +30,7 @@ bool CheckOutput::prepare(driver::CheckRequest& request, const std::vector<std::
     throw CLI::ValidationError("`-update-baseline` would drop the findings of other environments; omit `-environment`");
   if (flags_.baseline) {
     if (flags_.baseline->empty()) throw CLI::ValidationError("`-baseline` needs the name of a file");
+    request.root.has_baseline = true;
     baseline_.emplace(*flags_.baseline, arguments);
     if (const std::string problem = baseline_->read(flags_.update_baseline); !problem.empty()) {
       report_error(session_, diag::UnusableInput.kind, problem);
