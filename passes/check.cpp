@@ -18,6 +18,7 @@
 #include "passes/lint/constant_comparisons.h"
 #include "passes/lint/deprecations.h"
 #include "passes/lint/stored_secrets.h"
+#include "passes/lint/unreachable_fallbacks.h"
 #include "passes/lint/unused.h"
 #include "passes/order/statement.h"
 
@@ -75,7 +76,10 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     const Diagnostic& d = values.all()[i];
     if (d.severity != Severity::Error || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);
   }
-  if (!options.runs_next) report_constant_comparisons(program, diags);
+  if (!options.runs_next) {
+    report_constant_comparisons(program, diags);
+    report_unreachable_fallbacks(program, diags);
+  }
   if (options.deprecations) report_deprecations(program, options.schemas, *options.deprecations, diags);
   if (options.stored_secrets) {
     StoredSecrets secrets = find_stored_secrets(program, options.exact_schemas);

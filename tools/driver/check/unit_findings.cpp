@@ -29,6 +29,12 @@ SourceRange range_in(Compilation& c, const std::string& start, const repository:
   return place.end > c.sources.text(file).size() ? SourceRange() : SourceRange{file, place.begin, place.end};
 }
 
+bool has_file_that_mentions(const std::string& directory, const std::string& name) {
+  return std::ranges::any_of(load::list_directory(directory).primary, [&](const std::string& file) {
+    return load::read_file(load::join_path(directory, file)).text.contains(name);
+  });
+}
+
 // In a file that Terragrunt adds to the module.
 bool may_be_declared(const std::string& directory, const repository::TerragruntUnit& unit, const std::string& name) {
   const auto mentions = [&](const std::string& text) { return text.find(name) != std::string::npos; };
@@ -37,9 +43,31 @@ bool may_be_declared(const std::string& directory, const repository::TerragruntU
                                return mentions(one.second.text) ||
                                       repository::approximate_text(one.second).may_hide_declarations;
                              }) ||
-         std::ranges::any_of(load::list_directory(directory).primary, [&](const std::string& file) {
-           return mentions(load::read_file(load::join_path(directory, file)).text);
-         });
+         has_file_that_mentions(directory, name);
+}
+
+// An empty mock is a way to make a dependency optional.
+bool has_mock_text(const repository::Shape& mock) {
+  return (mock.exact() != nullptr && !mock.exact()->empty()) ||
+         std::ranges::any_of(mock.fields(), [](const auto& field) { return has_mock_text(field.second); });
+}
+
+// Whoever names the commands, or skips the outputs, has decided where the mocks apply.
+void report_applied_mocks(Compilation& c, const std::string& directory, const repository::TerragruntUnit& unit) {
+  if (unit.opaque || unit.unreadable) return;
+  for (const auto& [label, block] : unit.blocks) {
+    if (block.names_mock_commands || block.may_be_disabled) continue;
+    const auto reached = std::ranges::find_if(unit.reads, [&](const repository::OutputRead& read) {
+      if (read.label != label || read.input.empty() || read.path.empty() || read.is_optional) return false;
+      repository::Shape mock = block.mocks;
+      for (const std::string& key : read.path) mock = mock.at(key);
+      if (!has_mock_text(mock)) return false;
+      const std::string module = repository::module_of_unit(directory);
+      return module.empty() || has_file_that_mentions(module, read.input);
+    });
+    if (reached != unit.reads.end())
+      c.diags.emit(range_in(c, directory, block.place), diag::MockReachesApply, reached->path.front(), reached->input);
+  }
 }
 
 }  // namespace
@@ -108,10 +136,12 @@ std::unique_ptr<CheckedRoot> check_dependencies(const std::string& unit, const E
   for (const auto& [target, place] : read->required)
     if (!repository::is_terragrunt_directory(target) && target.find("/.terragrunt-stack/") == std::string::npos)
       c.diags.emit(range_in(c, unit, place), diag::MissingUnit, relative_path(unit, target));
+  report_applied_mocks(c, unit, *read);
   if (c.diags.empty()) return nullptr;
   root->suppressed = apply_suppressions(c, unit);
   // The checks of the roots report invalid settings.
-  c.diags.revise([](const Diagnostic& d) { return d.kind == diag::MissingUnit.kind; });
+  c.diags.revise(
+      [](const Diagnostic& d) { return d.kind == diag::MissingUnit.kind || d.kind == diag::MockReachesApply.kind; });
   return root;
 }
 

@@ -16,7 +16,7 @@ void report_undeclared_inputs(Compilation& module, const RootEnvironment& enviro
 // For a module that nobody has asked to check: leaves only what its given units cause, located in their files.
 void keep_findings_of_units(Compilation& module);
 
-// A compilation that has only the diagnostics about dependencies that do not exist. Null if there are none.
+// A compilation that has only the diagnostics about a unit's dependencies and their mocks. Null if there are none.
 std::unique_ptr<CheckedRoot> check_dependencies(const std::string& unit, const Environment& environment);
 
 }  // namespace pravo::driver

@@ -202,6 +202,7 @@ class UnitReader {
       if (name == "config_path") dependency.directory = directory_of_unit(file.shapes.of(item));
       if (name == "mock_outputs") dependency.mocks |= file.shapes.of(item);
       dependency.may_be_disabled |= name == "enabled" || name == "skip_outputs";
+      dependency.names_mock_commands |= name == "mock_outputs_allowed_terraform_commands";
       dependency.may_merge_mocks |= name.starts_with("mock_outputs_merge") &&
                                     file.shapes.of(item).texts() != Shape::Texts{"no_merge"} &&
                                     file.shapes.of(item).texts() != Shape::Texts{"false"};

@@ -44,7 +44,8 @@ struct UnitDependency {
   UnitPlace place;
   Shape mocks;
   bool may_be_disabled = false;
-  bool may_merge_mocks = false;  // with the outputs in the state; otherwise mocks serve only if there are none
+  bool names_mock_commands = false;  // it has `mock_outputs_allowed_terraform_commands`
+  bool may_merge_mocks = false;      // with the outputs in the state; otherwise mocks serve only if there are none
 };
 
 // Paths are absolute patterns.
