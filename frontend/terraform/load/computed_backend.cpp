@@ -4,9 +4,23 @@
 
 #include <fmt/format.h>
 
+#include "frontend/static_inputs.h"
 #include "ir/diagnostics/dialect.h"
 
 namespace pravo::load {
+
+namespace {
+
+// A fresh checkout is in `default`, which a table of workspaces need not have. A command that opens the backend still
+// gets the fault.
+bool lacks_workspace(const Diagnostic& fault, const Attribute& attribute, StaticScope& scope,
+                     const StaticContext& context) {
+  return fault.kind == diag::NotStatic.kind && scope.has_read_workspace() && !context.options.statics->needs_values &&
+         context.options.statics->workspace == "default" &&
+         scope.evaluate(attribute.value).gap.kind == StaticGap::Kind::Failed;
+}
+
+}  // namespace
 
 void compute_backend(StaticContext& context) {
   std::optional<Backend>& backend = context.configuration.root().backend;
@@ -22,7 +36,8 @@ void compute_backend(StaticContext& context) {
     backend->computed.emplace_back(attribute.name.id, scope.require(attribute.value, subject, faults));
     for (const Diagnostic& fault : faults.all()) {
       backend->faults.push_back(fault);
-      if (fault.kind != diag::StaticValueMissing.kind) context.diags.add(fault);
+      if (fault.kind != diag::StaticValueMissing.kind && !lacks_workspace(fault, attribute, scope, context))
+        context.diags.add(fault);
     }
   }
 }

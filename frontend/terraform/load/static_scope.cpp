@@ -117,6 +117,7 @@ StaticValue StaticScope::resolve(std::string_view root, const std::string& name,
     return variables_[name];
   }
   if (root == "local") return local(name, use);
+  has_read_workspace_ |= root != "path";
   if (root != "path") return {Value::string(context_.options.statics->workspace)};
   // Unlike in a run, it follows -chdir here, as in OpenTofu.
   if (name == "cwd") return {Value::string(logical_directory(context_.options.environment))};

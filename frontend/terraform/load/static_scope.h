@@ -51,6 +51,8 @@ class StaticScope {
   StaticValue evaluate(Expr expr);
   // The known and unmarked value of an argument, or nothing after a diagnostic that calls it `subject`.
   std::optional<Value> require(Expr expr, std::string_view subject, Diagnostics& diags);
+  // Whether any expression so far has needed it.
+  bool has_read_workspace() const { return has_read_workspace_; }
 
  private:
   StaticValue resolve(std::string_view root, const std::string& name, SourceRange use);
@@ -67,6 +69,7 @@ class StaticScope {
   const ModuleCall* call_ = nullptr;
   std::map<std::string, StaticValue> variables_;
   std::map<std::string, StaticValue> locals_;
+  bool has_read_workspace_ = false;
 };
 
 }  // namespace pravo::load

@@ -136,6 +136,7 @@ class EnvironmentFileSearch {
   // `name` is the one that the directory suggests.
   void search(const std::string& directory, const std::string& name, int depth) {
     static const RE2 kSkipped(R"(\..*|docs|examples?|modules|node_modules|tests|terraform\.tfstate\.d)");
+    static const RE2 kHiddenLayout(R"(\.(environments?|envs|tfvars|vars))");
     const std::vector<load::DirectoryEntry> entries = entries_of(directory);
     // A directory that several roots share may also hold their declarations.
     if (depth > (directory.starts_with("..") ? 1 : 0) && std::ranges::any_of(entries, is_source_entry)) return;
@@ -143,7 +144,8 @@ class EnvironmentFileSearch {
       if (entry.kind != load::FileKind::Directory) {
         if (!is_source_entry(entry) && !entry.name.starts_with('.'))
           add_file(load::join_path(directory, entry.name), name, depth);
-      } else if (depth == 1 || (depth < kSearchDepth && !RE2::FullMatch(entry.name, kSkipped))) {
+      } else if (depth == 1 || (depth < kSearchDepth &&
+                                (!RE2::FullMatch(entry.name, kSkipped) || RE2::FullMatch(entry.name, kHiddenLayout)))) {
         search(load::join_path(directory, entry.name), distinctive_name(entry.name), depth + 1);
       }
     }
