@@ -45,11 +45,11 @@ std::vector<FindingIdentity> circumstances_of(const Finding& finding) {
   return out;
 }
 
-// A finding without a directory is about the command, and not about the code.
+// An error of the command, such as a wrong argument, is no finding about the code.
 bool may_be_recorded(const Finding& finding) {
   if (is_suppressible(finding.kind, finding.severity)) return true;
   return !finding.kind.has(diag::kEphemeralLeak) && !finding.identity.directory.empty() &&
-         finding.kind != diag::NoConfiguration.kind;
+         finding.kind != diag::NoConfiguration.kind && finding.kind != diag::DirectoryUnreadable.kind;
 }
 
 bool may_hide_findings(const Finding& finding) {

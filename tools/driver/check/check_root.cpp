@@ -3,13 +3,16 @@
 #include <algorithm>
 
 #include "ir/schema/builtin_schemas.h"
+#include "tools/driver/check/build_outputs.h"
 #include "tools/driver/check/committed_values.h"
 #include "tools/driver/check/copied_files.h"
+#include "tools/driver/check/downloaded_code.h"
 #include "tools/driver/check/merge_variants.h"
 #include "tools/driver/check/partial_checkout.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/check/syntax_lints.h"
+#include "tools/driver/check/template_files.h"
 #include "tools/driver/check/terragrunt_files.h"
 #include "tools/driver/check/test_names.h"
 #include "tools/driver/check/uncertain_errors.h"
@@ -54,15 +57,22 @@ bool can_evaluate_with_errors(const Compilation& c) {
          });
 }
 
-void compile_root(CheckedRoot& root, const RootOptions& options, bool run_passes) {
+// Returns the directories of the modules that lack a generated file.
+std::set<std::string> compile_root(CheckedRoot& root, const RootOptions& options, bool run_passes) {
   Compilation& compilation = *root.compilation;
   CompileOptions compile_options = root_compile_options(options, root);
   compile_options.read_variables = !has_only_environments(compilation, options);
   compile_options.run_passes = run_passes;
-  analyse_loaded(compilation, compile_options, [&] { find_dormant_errors(compilation); });
+  std::set<std::string> incomplete;
+  analyse_loaded(compilation, compile_options, [&] {
+    incomplete = find_generated_declarations(compilation);
+    expose_downloaded_faults(compilation);
+    find_dormant_errors(compilation);
+  });
   // Each environment reports the faults of the values that it does not override.
   if (Diagnostics ignored; !compile_options.read_variables && compilation.program)
     compilation.inputs = compilation.configuration->read_inputs(options.variables, nullptr, ignored);
+  return incomplete;
 }
 
 void check_specification(CheckedRoot& root, const RootOptions& options) {
@@ -143,19 +153,24 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
     run_syntax_lints(compilation);
     check_test_names(compilation, &root.schemas);
   }
-  compile_root(root, options, /*run_passes=*/true);
+  const std::set<std::string> incomplete = compile_root(root, options, /*run_passes=*/true);
   find_uncertain_errors(compilation, options.directory);
+  leave_downloaded_faults_to_evaluation(compilation);
   if (options.has_baseline && compilation.diags.has_errors() && can_evaluate_with_errors(compilation))
     tolerate_reported_errors(compilation);
   if (const auto rules = check_preflight(compilation, options.directory); rules && options.whole_root)
     check_with_values(root, compilation, options, *rules);
   // An editor checks slices, which have no place for a finding in a file that is not loaded.
-  if (!options.keep_syntax && is_readable_terraform(compilation))
+  if (!options.keep_syntax && is_readable_terraform(compilation)) {
     report_committed_values(compilation, options.directory);
+    note_unbuilt_files(compilation);
+  }
+  merge_build_outputs(compilation, incomplete);
   if (is_readable_terraform(compilation))
     compilation.circumstances.copied_by_units = files_copied_by_units(compilation);
   compilation.circumstances.is_also_called = options.is_also_called;
   apply_verdicts(compilation);
+  merge_errors_of_templates(compilation);
   if (!compilation.early_errors.empty() && compilation.diags.has_errors()) root.unchecked.emplace(kPartsWithErrors);
   if (!options.units.empty()) keep_findings_of_units(compilation);
   root.suppressed = apply_suppressions(compilation, options.units.empty() ? options.directory : options.units.front());

@@ -83,6 +83,11 @@ bool is_meant_for_root(const std::string& path) {
          !repository::has_name_of_backend_file(join_path(folder, path_basename(path)));
 }
 
+bool is_stack_file(const std::string& path) {
+  return path.ends_with(".tfcomponent.hcl") || path.ends_with(".tfdeploy.hcl") || path.ends_with(".tfstack.hcl") ||
+         path_basename(path) == "terragrunt.stack.hcl";
+}
+
 class CheckRun {
  public:
   explicit CheckRun(const CheckRequest& request) : request_(request), paths_(request.roots.arguments) {}
@@ -328,6 +333,7 @@ class CheckRun {
     });
     for (std::vector<Finding>& some : found) std::ranges::move(some, std::back_inserter(out));
     result.units = units.size();
+    result.hidden_units = repository::find_hidden_units(request_.roots);
     for (const std::string& unit : units) {
       const std::string module = repository::module_of_unit(unit);
       if (!done.contains({module, unit})) result.unchecked_units.push_back(paths_.of(unit));
@@ -376,6 +382,10 @@ class CheckRun {
     if (links_states() && request_.root.only_environment.empty()) check_units(roots, of_units, result);
     // With one environment, the files of the others are left out on purpose.
     if (request_.root.only_environment.empty()) result.unused_variable_files = unused_variable_files(roots);
+    for (const std::string& path : request_.roots.hcl_files)
+      if (is_stack_file(path)) result.unchecked_stacks.push_back(clean_path(path));
+    drop_excluded(result.unchecked_stacks, {});
+    std::ranges::sort(result.unchecked_stacks);
     UniqueFindings findings;
     for (RootCandidate* root : roots) {
       for (Finding& finding : std::exchange(root->findings, {}))

@@ -49,8 +49,10 @@ struct CheckResult {
   // By the address of a provider without a schema, the indexed releases that stood for it. An empty one: none did.
   std::map<std::string, std::set<std::string>> unknown_providers;
   std::vector<std::string> unused_variable_files;  // that no root was evaluated with
+  std::vector<std::string> unchecked_stacks;       // the files of Terraform's and Terragrunt's stacks
   size_t units = 0;                                // of Terragrunt
   std::vector<std::string> unchecked_units;        // those whose module was not evaluated
+  std::vector<std::string> hidden_units;           // that the search has left out; not among `units`
   size_t unfetched_units = 0;                      // of those, for lack of their remote source
   size_t suppressed = 0;           // by comments, settings and a baseline; the caller adds those of the roots
   std::set<std::string> unlinked;  // real directories with reads of a state that no checked root writes

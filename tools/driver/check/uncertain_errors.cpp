@@ -110,6 +110,10 @@ void find_dormant_errors(Compilation& c) {
                   });
   if (c.diags.has_errors()) return;
   // The first program has an unknown for each faulty expression, which hides the secrets that flow through it.
+  lower_as_for_plan(c);
+}
+
+void lower_as_for_plan(Compilation& c) {
   Diagnostics reported;
   c.refactorings = {};
   c.program.emplace(

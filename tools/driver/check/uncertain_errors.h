@@ -8,6 +8,8 @@ namespace pravo::driver {
 
 // Between lowering and the passes, which give no advice after an error. May replace the program.
 void find_dormant_errors(Compilation& c);
+// Replaces the program with that of `plan`, in which a faulty expression fails only when it is evaluated.
+void lower_as_for_plan(Compilation& c);
 // After the passes.
 void find_uncertain_errors(Compilation& c, const std::string& directory);
 

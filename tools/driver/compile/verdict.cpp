@@ -12,6 +12,7 @@
 
 #include "frontend/files/files.h"
 #include "frontend/terraform/load/file_names.h"
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/finding_class.h"
 #include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/index.h"
@@ -81,6 +82,8 @@ Verdict verdict_in_check(const Diagnostic& d, const Compilation& c) {
   // Provider blocks are what Terragrunt usually generates, so even a warning would mostly be false.
   if (facts.has_unknown_generated && d.kind == diag::ProviderNotConfigured.kind && is_in_root_module(d, c)) return {};
   if (may_be_generated(d, c) || is_encrypted_file(d)) return {Severity::Warning, Doubt::Checkout};
+  // A run passes the value that a module's source needs.
+  if (d.kind == diag::StaticValueMissing.kind && d.severity != Severity::Error) return {d.severity, Doubt::Checkout};
   // Any other path starts at the root that calls the module.
   if (d.kind == diag::MissingFile.kind && needs_caller(c) &&
       !(d.range.valid() && c.sources.text(d.range).find("path.module") != std::string_view::npos))

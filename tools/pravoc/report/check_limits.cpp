@@ -9,6 +9,7 @@
 
 #include "ir/base/path.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/program/target.h"
 #include "ir/schema/builtin_schemas.h"
@@ -61,6 +62,11 @@ std::string unchecked_modules_text(const driver::CheckResult& result) {
                      driver::has_own_init() ? "`pravoc get`" : "`terraform get` or `tofu get`");
 }
 
+std::string unbuilt_text(const driver::CheckResult& result) {
+  if (std::ranges::count(result.findings, diag::BuildOutputMissing.kind, &driver::Finding::kind) == 0) return {};
+  return "What a build step supplies in paths that Git ignores was not checked. Run that step first.\n";
+}
+
 std::string unchecked_units_text(const driver::CheckResult& result) {
   if (result.unchecked_units.empty()) return {};
   const bool are_all_remote = result.unfetched_units == result.unchecked_units.size();
@@ -101,7 +107,13 @@ std::string check_limits_text(const driver::CheckResult& result) {
   std::string out = stopped_roots_text(result);
   if (!result.unused_variable_files.empty())
     out += fmt::format("No root was evaluated with {}.\n", some_of(result.unused_variable_files));
-  return out + unchecked_units_text(result) + unchecked_modules_text(result) + unchecked_providers_text(result);
+  if (!result.hidden_units.empty())
+    out += fmt::format("Terragrunt units in hidden directories were not checked: {}. Name them as arguments.\n",
+                       some_of(result.hidden_units));
+  if (!result.unchecked_stacks.empty())
+    out += fmt::format("Stacks are not checked: {}.\n", some_of(result.unchecked_stacks));
+  return out + unchecked_units_text(result) + unchecked_modules_text(result) + unbuilt_text(result) +
+         unchecked_providers_text(result);
 }
 
 }  // namespace pravo::cli

@@ -9,6 +9,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "ir/diagnostics/index.h"
+#include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/pravoc/report/render_text.h"
@@ -59,7 +61,8 @@ void merge_repeated_errors(std::vector<driver::Finding>& findings) {
   constexpr size_t kMostRepeated = 3;
   std::map<std::pair<DiagnosticKind, std::string>, std::vector<size_t>> groups;
   for (size_t i = 0; i < findings.size(); ++i)
-    if (findings[i].severity == Severity::Error && findings[i].trace.empty() && !findings[i].location.path.empty())
+    if ((findings[i].severity == Severity::Error || findings[i].kind == diag::LatentFault.kind) &&
+        findings[i].trace.empty() && !findings[i].location.path.empty())
       groups[{findings[i].kind, findings[i].message}].push_back(i);
   std::vector<bool> dropped(findings.size());
   for (const auto& [key, group] : groups) {
@@ -105,8 +108,12 @@ std::string counted_noun(size_t count, std::string_view noun) {
 std::string findings_text(const std::vector<driver::Finding>& findings, Listing listing, const Terminal& terminal) {
   std::vector<driver::Finding> listed;
   std::vector<const driver::Finding*> counted;
+  // A few names that the index lacks are likely wrong. Many show that the provider is newer than the index.
+  constexpr ptrdiff_t kMostDoubtful = 10;
+  const bool has_few_doubts =
+      std::ranges::count(findings, diag::PossibleMismatch.kind, &driver::Finding::kind) <= kMostDoubtful;
   for (const driver::Finding& finding : findings) {
-    if (listing.lists(finding))
+    if (listing.lists(finding) || (has_few_doubts && finding.kind == diag::PossibleMismatch.kind))
       listed.push_back(finding);
     else
       counted.push_back(&finding);

@@ -71,7 +71,8 @@ std::string check_summary(const driver::CheckResult& result, Listing listing, do
   const size_t warnings = result.count(Severity::Warning);
   std::string what = fmt::format("{}, {}", counted_noun(modules, "module"), counted_noun(resources, "resource"));
   if (configurations > 1) what = fmt::format("{}, {}", counted_noun(configurations, "configuration"), what);
-  if (configurations == 0) what = counted_noun(result.units - result.unchecked_units.size(), "Terragrunt unit");
+  const std::string units = counted_noun(result.units - result.unchecked_units.size(), "Terragrunt unit");
+  if (result.units > 0) what = configurations == 0 ? units : fmt::format("{}, {}", what, units);
   std::string out = fmt::format("Checked {} in {:.{}f} ms: {}, {}{}.\n", what, milliseconds, milliseconds < 100 ? 1 : 0,
                                 errors > 0 ? terminal.paint(Style::Error, counted_noun(errors, "error"))
                                            : terminal.paint(Style::Add, "no errors"),
@@ -134,7 +135,9 @@ void CheckReport::write_json(const driver::CheckResult& result, Listing listing)
       if (!release.empty()) out["indexed_releases"][address].push_back(release);
   }
   if (!result.unused_variable_files.empty()) out["unused_variable_files"] = result.unused_variable_files;
-  if (!result.unchecked_units.empty()) out["unchecked_units"] = result.unchecked_units;
+  for (const auto* units : {&result.unchecked_units, &result.hidden_units})
+    for (const std::string& unit : *units) out["unchecked_units"].push_back(unit);
+  if (!result.unchecked_stacks.empty()) out["unchecked_stacks"] = result.unchecked_stacks;
   if (const auto libraries = library_directories(result); !libraries.empty()) out["libraries"] = libraries;
   out_.write(dump_check_json(out) + "\n");
 }

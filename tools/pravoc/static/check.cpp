@@ -17,6 +17,7 @@
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/check_run.h"
 #include "tools/driver/check/common_causes.h"
+#include "tools/driver/check/downloaded_code.h"
 #include "tools/driver/check/find_roots.h"
 #include "tools/driver/check/gate.h"
 #include "tools/driver/compile/installed_providers.h"
@@ -123,6 +124,7 @@ void run_check(const CheckFlags& flags, Session& session) {
   if (loading) loading->add_findings(result);
   output.suppress(result);
   driver::merge_common_causes(result.findings, result.roots.size() > 1);
+  driver::merge_downloaded_copies(result.findings);
   driver::set_gates(result, find_class(flags.fail_on));
   if (flags.listing.fails_any(result.findings)) session.exit_code = kError;
   if (flags.json) return report.write_json(result, flags.listing);
