@@ -40,7 +40,8 @@ def exceptions():
 def check(pravoc, directory):
     """(valid, diagnostics, fault): fault is set when pravoc did not answer as it should."""
     try:
-        run = subprocess.run([pravoc, "-chdir=" + str(directory), "check", "-json"], capture_output=True, timeout=60)
+        run = subprocess.run([pravoc, "-chdir=" + str(directory), "check", "-fail-on=error", "-json"],
+                             capture_output=True, timeout=60)
     except subprocess.TimeoutExpired:
         return None, [], "no answer within a minute"
     if run.returncode not in (0, 1):

@@ -32,7 +32,7 @@ def check_seed(base, seed, environment, terraform):
     first = None
     for form, files in forms.items():
         project = Project(f"{base}/{seed}-{form}", files | {"m/main.tf": native(parse(CHILD))}, PRAVOC, environment)
-        project.run("check")  # without schemas
+        project.run("check", "-fail-on=error")  # without schemas
         project.run("init")
         if first is None:
             (project.path / "objects").mkdir()

@@ -105,7 +105,7 @@ class Runs(Repository):
         self.app("plan -environment=prod -out=saved -var-file=prod.tfvars -var=size=2", "2 to add")
         self.estate.write({"app/qa.tfvars": "size = 2\n", "more.tfvars": "other = 1\n"})
         self.app("plan -environment=dev -var-file=../more.tfvars")
-        self.app("check", "`qa.tfvars` [values-not-evaluated]")
+        self.app("check -all", "`qa.tfvars` [values-not-evaluated]")
         for command in ("plan -var-file=../app/prod.tfvars", "plan -var-file=qa.tfvars",
                         "plan -var-file=prod.secrets.tfvars", "plan -state=x", "apply saved",
                         "init -reconfigure -backend-config=address=http://127.0.0.1:1/x"):
@@ -237,7 +237,7 @@ class Settings(Repository):
             self.estate.write("pravoc.hcl", text)
             self.app("plan", "pravoc.hcl:", code=1)
         self.estate.write("pravoc.hcl", roots("aps/*"))
-        self.says("check ./...", "[roots-unmatched]")
+        self.says("check ./...", "[roots-unmatched]", code=1)
 
     def test_check_reports_a_block_that_a_later_pattern_shadows(self):
         self.estate.write(root("app") | root("shared"))
@@ -285,10 +285,10 @@ class Discovery(Repository):
             for name, tier in (("dev", "small"), ("prod", "huge")):
                 files |= {values % name: f'tier = "{tier}"\n', settings % name: f'path = "{name}.tfstate"\n'}
             self.estate.write({f"{i}/app/{name}": text for name, text in files.items()})
-            self.says("check ./...", f"(with `{values % 'prod'}`) [plan-would-fail]", cwd=str(i))
+            self.says("check ./...", f"(with `{values % 'prod'}`) [plan-would-fail]", cwd=str(i), code=1)
             self.says("plan ./...", "[backend-not-initialized]", code=1, cwd=str(i))
             self.estate.write(f"{i}/pravoc.hcl", self.says("discover", cwd=str(i)))
-            self.says("check ./...", "(with environment `prod`)", cwd=str(i))
+            self.says("check ./...", "(with environment `prod`)", cwd=str(i), code=1)
             self.estate.apply("-environment=dev", cwd=f"{i}/app")
             self.assertIn('"o"', self.estate.read(f"{i}/app/dev.tfstate"))
 
@@ -320,17 +320,18 @@ class Discovery(Repository):
                            "root.hcl": ""})
         for text, is_known in (('include { path = "root.hcl" }\n', True), ('include { path = get_env("A") }\n', False)):
             self.estate.write("terragrunt.hcl", text + "inputs = { include_logs = true }\n")
-            self.assertEqual("[plan-would-fail]" in self.says("check"), is_known)
+            self.assertEqual("[plan-would-fail]" in self.says("check -fail-on=error"), is_known)
 
     def test_a_guess_gives_no_error(self):
         self.estate.write({"main.tf": self.PICKS, "bad.tfvars": "tier = hunter2\n", "secrets.tfvars": ""})
-        self.assertNotIn("hunter2", self.says("check", "bad.tfvars:1", "`secrets.tfvars` [values-not-evaluated]"))
+        self.assertNotIn("hunter2", self.says("check -fail-on=error -all", "bad.tfvars:1",
+                                              "`secrets.tfvars` [values-not-evaluated]"))
 
     def test_the_constant_inputs_of_units(self):
         unit = 'terraform { source = "../../modules//m" }\ninputs = { tier = %s }\n'
         self.estate.write({"modules/m/main.tf": self.PICKS, "live/a/terragrunt.hcl": unit % '"small"',
                            "live/b/terragrunt.hcl": unit % '"huge"', "live/c/terragrunt.hcl": unit % "local.x"})
-        self.assertNotIn("live/c", self.says("check ./...", "(with the inputs of `live/b`)"))
+        self.assertNotIn("live/c", self.says("check -fail-on=error ./...", "(with the inputs of `live/b`)"))
 
 
 class Links(Repository):
@@ -385,7 +386,7 @@ class Links(Repository):
         self.estate.write(root("db", backend("local")) | {"pravoc.hcl": roots("*", BOTH, FILES, PARTIAL)} | root(
             "app", backend("local") + reader("local", 'path = "../db/${var.env}.tfstate"') +
             output("data.terraform_remote_state.r.outputs.absent", "p")))
-        self.assertEqual(self.says("check ./...").count("[remote-output-missing]"), 1)
+        self.assertEqual(self.says("check -fail-on=error ./...").count("[remote-output-missing]"), 1)
 
     def test_an_external_state(self):
         self.project.write(output(1))

@@ -102,7 +102,9 @@ def partial_updates(top):
     expect("unchecked directories stay", recorded_after("a") == [(name, 1) for name in "xibm"],
            str(entries(repository)))
     repository.write({"b/main.tf": "resource {\n"})
-    expect("errors remove nothing", recorded_after("./...") == [(name, 1) for name in "xibm"], str(entries(repository)))
+    expect("a new error removes nothing",
+           recorded_after("./...") == [(name, 1) for name in ("x", "i", "resource", "b", "m")],
+           str(entries(repository)))
 
 
 def invalid_files(top):

@@ -74,7 +74,7 @@ CERTAIN = [
 class CertainErrors(Case):
     def severities(self, text, kind, code):
         self.project.write({"main.tf": text, "common.tf": COMMON, "m/main.tf": CHILD})
-        return {d["severity"] for d in self.project.json("check", "-json", code=code)["diagnostics"]
+        return {d["severity"] for d in self.project.json("check", "-fail-on=error", "-json", code=code)["diagnostics"]
                 if d["code"] in (kind, "invalid-ignore-comment")}
 
     def test_what_applies_is_a_warning(self):
@@ -139,7 +139,7 @@ class CertainErrors(Case):
     def test_a_warning_hides_no_advice(self):
         text = "locals {\n  used = 1\n  spare = 2\n}\n" + output("var.on ? list(local.used) : []")
         self.assertEqual(self.severities(text, "unused-local", 0), {"warning"})
-        self.project.run("check", "-fix")
+        self.project.run("check", "-fail-on=error", "-fix")
         self.assertIn("used = 1", self.project.read("main.tf"))
 
 

@@ -112,7 +112,7 @@ def sarif_log(top, repository, diagnostics):
 
 
 def workflow_commands(repository, diagnostics):
-    answer = repository.check("-format=github", "../...", cwd="envs")
+    answer = repository.check("-format=github", "-all", "../...", cwd="envs")
     lines = answer.stdout.split("\n")[:-1]
     commands = [re.fullmatch(r"::(error|warning|notice) ([^:]*)::([^\x00-\x1f]*)", line) for line in lines]
     expect("one command for each finding", all(commands) and len(commands) == len(diagnostics), answer)
@@ -130,7 +130,7 @@ def workflow_commands(repository, diagnostics):
 def junit_report(repository, diagnostics):
     suites = ElementTree.fromstring(repository.check("-format", "junit", "../...", cwd="envs").stdout)
     cases = suites.findall("testsuite/testcase")
-    failing = sum(d["severity"] != "note" for d in diagnostics)
+    failing = sum(d["class"] in ("error", "failure", "mistake") for d in diagnostics)
     expect("a distinct test for each finding",
            len({(c.get("classname"), c.get("name")) for c in cases}) == len(diagnostics)
            == int(suites.get("tests")), ElementTree.tostring(suites, "unicode"))

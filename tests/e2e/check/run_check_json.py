@@ -22,6 +22,7 @@ FILES = {
     "modules/library/main.tf": variables("a"),
     "spec/main.cue": "package spec\n\na: 1 & 2\n",
     "unit/terragrunt.hcl": 'terraform { source = get_env("SOURCE") }\n',
+    "stack/all.tfcomponent.hcl": "",
     "far/away/x.tfvars": "a = 1\n",
 }
 

@@ -50,7 +50,7 @@ def paths(top):
         tree.finds([("unused-local", "common/main.tf")], *arguments)
     tree.finds([("unused-local", "../common/main.tf")], cwd="east")
     tree.finds([("unused-local", f"{tree.path}/common/main.tf")], f"{tree.path}/east", f"{tree.path}/deep/...")
-    text = tree.check("./...")
+    text = tree.check("-all", "./...")
     expect("the text has the finding once, with its source line",
            text.stderr.count("spare = 1") == 1 and "--> common/main.tf:2:3" in text.stderr and
            "2 configurations" in text.stdout and "1 warning." in text.stdout, text)
@@ -69,7 +69,7 @@ def paths(top):
     finding = tree.report("a", "b")["diagnostics"][0]
     expect("the finding names the link, and offers no edit that would break another root",
            "`a/locals.tf`" in finding["notes"][0]["message"] and not finding["fixes"], str(finding))
-    text = tree.check("a", "b")
+    text = tree.check("-all", "a", "b")
     expect("a linked file has an excerpt", "spare = 1" in text.stderr, text)
 
     tree = Tree(top, "message with a path", {"a/main.tf": call("../m"), "b/c/main.tf": call("../../m"),
@@ -143,7 +143,7 @@ def libraries(top):
         tree = Tree(top, name, files)
         document = tree.report(*flags, directory)
         return ([d["severity"] for d in document["diagnostics"] if d["code"] != "secret-in-state"],
-                document.get("libraries", []), tree.check(*flags, directory))
+                document.get("libraries", []), tree.check("-all", *flags, directory))
 
     library = {"modules/account/main.tf": SECRET_OUTPUT}
     severities, named, text = outcome("library", library, "./...")
@@ -210,17 +210,17 @@ ephemeral "random_password" "it" {
     def ids(*flags):
         return re.findall(r"\[([a-z-]+)\]$", tree.check(*flags, "./...").stderr, re.M)
 
-    expect("errors and secrets come first, and frequent warnings are not listed",
-           ids() == ["undeclared-variable"] + ["could-be-ephemeral"] * 11 + ["unused-local"], str(ids()))
+    expect("errors and secrets come first, and advice is not listed",
+           ids() == ["undeclared-variable"] + ["could-be-ephemeral"] * 11, str(ids()))
     text = tree.check("./...")
-    expect("they are counted", re.search(r"11  unused-variable +in 1 file, first at a/main.tf:1:", text.stderr) and
+    expect("they are counted", re.search(r"12  advice +11 unused-variable, 1 unused-local", text.stderr) and
            "`-all`" in text.stderr and "23 warnings" in text.stdout, text)
-    for flag in ("-all", "-compact", "-strict"):
+    for flag in ("-all", "-strict"):
         expect(f"{flag} lists every finding", len(ids(flag)) == 24, str(ids(flag)))
     expect("-json lists every finding", len(tree.report("./...")["diagnostics"]) == 24, "")
 
     tree = Tree(top, "masked", {"main.tf": 'locals { spare = sensitive("Zq7xKw93mVb") }\n'})
-    for flags in ([], ["-json"]):
+    for flags in (["-all"], ["-json"]):
         text = tree.check(*flags)
         said = text.stdout + text.stderr
         expect("the excerpt of a bulk warning has no secret", "sensitive(" in said and "Zq7x" not in said, text)

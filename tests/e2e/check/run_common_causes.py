@@ -24,12 +24,14 @@ class CommonCauses(ProjectCase):
     def failures(self, *arguments):
         return [(d["range"]["filename"], d["range"]["start"]["line"],
                  {root["directory"]: root["environments"] for root in d["roots"]})
-                for d in self.json("check", "-json", *arguments, "./...")["diagnostics"] if d["class"] == "failure"]
+                for d in self.json("check", "-fail-on=error", "-json", *arguments,
+                                   "./...")["diagnostics"] if d["class"] == "failure"]
 
     def test_the_argument_of_one_caller(self):
         self.assertEqual(self.failures(), [("live/south/main.tf", 4, {"live/south": []})])
-        self.says("check ./...", "billing", "modules/access/main.tf:5", "modules/access/main.tf:9", "root `live/south`")
-        result, = self.json("check", "-format=sarif", "./...")["runs"][0]["results"]
+        self.says("check ./...", "billing", "modules/access/main.tf:5", "modules/access/main.tf:9",
+                  "root `live/south`", code=1)
+        result, = self.json("check", "-fail-on=error", "-format=sarif", "./...")["runs"][0]["results"]
         self.assertEqual(result["properties"],
                          {"class": "failure", "roots": [{"directory": "live/south", "environments": []}]})
 
@@ -64,7 +66,7 @@ class CommonCauses(ProjectCase):
         self.write("live/north/main.tf", caller("{ sales = 2 }"))
         for name, _, roots in self.failures():
             self.assertEqual((name, roots), ("modules/access/main.tf", {"live/north": [], "live/south": []}))
-        self.says("check ./...", "live/north/main.tf:4", "live/south/main.tf:4")
+        self.says("check ./...", "live/north/main.tf:4", "live/south/main.tf:4", code=1)
 
     def test_environments(self):
         self.write({"live/south/main.tf": 'variable "g" {}\n' + caller("var.g"), "live/south/dev.tfvars": "g = {}\n",

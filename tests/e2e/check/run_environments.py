@@ -27,7 +27,7 @@ def environments(**values):
 
 class Checked(ProjectCase):
     def findings(self, *arguments, **options):
-        found = self.json("check", "-json", *arguments, **options)["diagnostics"]
+        found = self.json("check", "-fail-on=error", "-json", *arguments, **options)["diagnostics"]
         return [d for d in found if not d["code"].startswith(("unused-", "secret-", "hard-coded-", "possible-"))]
 
     def finds(self, id_, text, *arguments, **options):
@@ -141,7 +141,7 @@ class Instances(Checked):
 
     def test_many_failures_are_all_listed(self):
         self.write("main.tf", "".join(data("count = 2", "input = [1][count.index]", name=f"a{i}") for i in range(12)))
-        self.assertEqual(self.pravoc("check").stderr.count("[plan-would-fail]"), 12)
+        self.assertEqual(self.pravoc("check", "-fail-on=error").stderr.count("[plan-would-fail]"), 12)
 
     def test_the_budget(self):
         self.write("main.tf", data("count = 900000") + data("count = 2", "input = [1][count.index]", name="b"))
@@ -221,7 +221,7 @@ class Instances(Checked):
         for expression in ("tonumber(var.s)", "{ a = 1 }[var.s]", "file(var.s)", "[for x in [var.s] : x + 1]",
                            "{ for x in [1, 2] : var.s => x }", "jsondecode(var.s)"):
             self.write({"main.tf": 'variable "s" { sensitive = true }\n' + data(f"input = {expression}")})
-            output = self.out("check", "-json", TF_VAR_s=CANARY)
+            output = self.out("check", "-fail-on=error", "-json", TF_VAR_s=CANARY)
             self.assertIn("with `TF_VAR_*`", output)
             self.assertNotIn(CANARY, output)
 
@@ -272,7 +272,7 @@ class Environments(Checked):
         self.write({"app/main.tf": 'output "o" { value = var.v }\n'
                                    'variable "v" { type = object({ size = optional(number) }) }',
                     "app/p.tfvars": "v = { szie = 3 }"})
-        text = self.pravoc("check", "-var-file=app/p.tfvars", "app").stderr
+        text = self.pravoc("check", "-fail-on=error", "-var-file=app/p.tfvars", "app").stderr
         self.assertIn("--> app/p.tfvars:1:", text)
         self.assertIn("app/main.tf:2:", text)
         self.fails_with("no.tfvars:1:1: error: cannot read `no.tfvars`", "check", "-compact", "-var-file=no.tfvars",

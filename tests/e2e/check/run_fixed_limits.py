@@ -62,7 +62,8 @@ LIMITS = {
 class FixedLimits(ProjectCase):
     def refused(self, kind, arguments):
         self.write("main.tf.json", json.dumps({"resource": {kind: {"a": arguments}}}))
-        return [d for d in self.json("check", "-json")["diagnostics"] if d["code"] == "apply-would-fail"]
+        return [d for d in self.json("check", "-fail-on=error", "-json")["diagnostics"]
+                if d["code"] == "apply-would-fail"]
 
     def test_each_rule_is_tried(self):
         catalogues = (peers.SOURCE / "frontend/settings/catalogue").glob("*.limits.hcl")

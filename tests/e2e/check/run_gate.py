@@ -39,29 +39,34 @@ class Gate(ProjectCase):
         for rank, (name, (code, text)) in enumerate(EXAMPLES.items()):
             self.write(text)
             self.assertEqual(self.classes(), {code: name})
-            self.pravoc("check", code=int(name == "error"))
+            self.pravoc("check", code=int(rank <= CLASSES.index("mistake")))
             self.pravoc("check", "-strict", code=1)
             for last, gate in enumerate(CLASSES):
                 with self.subTest(name=name, gate=gate):
                     listed = self.pravoc("check", f"-fail-on={gate}", code=int(rank <= last)).stderr
-                    self.assertEqual(f"[{code}]" in listed, rank <= last)
+                    self.assertEqual(f"[{code}]" in listed, rank <= max(last, CLASSES.index("secret")))
 
     def test_the_rest_is_counted(self):
         self.write(SLIP + REMOTE + variables("a", "b") + STAYING)
-        self.says("check -fail-on=mistake", "3 advice 2 unused-variable, 1 secret-stays-in-state",
+        self.says("check", "3 advice 2 unused-variable, 1 secret-stays-in-state",
                   "1 unchecked 1 module-not-installed", "1 finding fails the gate `mistake`.", code=1)
         self.says("check -fail-on=failure", "No finding fails the gate `failure`.")
         self.says("check -fail-on=failure -all", "[unused-variable]", "[misspelt-argument]")
         self.says("check -fail-on=failure -strict", "[unused-variable]", "but `-strict` fails", code=1)
 
+    def test_a_few_doubtful_names_are_listed(self):
+        for count in 1, 11:
+            self.write(block('resource "aws_s3_bucket" "a"', *(f"novelty_{i} = 1" for i in range(count))))
+            self.assertEqual("[possible-mismatch]" in self.pravoc("check").stderr, count == 1)
+
     def test_formats_for_ci(self):
         self.write(SLIP + variables("a"))
-        annotations = self.out("check", "-fail-on=mistake", "-format=github", code=1)
+        annotations = self.out("check", "-format=github", code=1)
         self.assertEqual(("misspelt-argument" in annotations, "unused-variable" in annotations), (True, False))
-        report = ElementTree.fromstring(self.out("check", "-fail-on=mistake", "-format=junit", code=1))
+        report = ElementTree.fromstring(self.out("check", "-format=junit", code=1))
         self.assertEqual((len(report.findall(".//testcase")), len(report.findall(".//failure"))), (2, 1))
-        self.assertEqual(len(self.json("check", "-fail-on=mistake", "-format=sarif", code=1)["runs"][0]["results"]), 2)
-        report = self.json("check", "-fail-on=mistake", "-json", code=1)
+        self.assertEqual(len(self.json("check", "-format=sarif", code=1)["runs"][0]["results"]), 2)
+        report = self.json("check", "-json", code=1)
         self.assertEqual((len(report["diagnostics"]), report["valid"], report["passed"]), (2, True, False))
 
     def test_each_root_has_the_nearest_setting(self):
@@ -106,7 +111,7 @@ class Gate(ProjectCase):
                     self.assertEqual("write `$${RELEASE}`" in errors, "templatefile" in value)
         self.write(FAILING)
         self.pravoc("validate")
-        self.pravoc("check")
+        self.pravoc("check", "-fail-on=error")
 
     def test_a_repeated_key_is_a_mistake_if_it_loses_a_value(self):
         for second, name in ("1", "advice"), ("2", "mistake"):

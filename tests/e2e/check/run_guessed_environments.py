@@ -25,7 +25,7 @@ class Guessed(ProjectCase):
         self.write(files | {".git/HEAD": ""})
 
     def findings(self, *arguments):
-        return self.json("check", "-json", *(arguments or ["./..."]))["diagnostics"]
+        return self.json("check", "-fail-on=error", "-json", *(arguments or ["./..."]))["diagnostics"]
 
     def expect(self, files, *wanted):
         """Each of `wanted` is an id and a part of the message."""

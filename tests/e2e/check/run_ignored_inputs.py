@@ -10,7 +10,8 @@ SALT = block('variable "session_salt"', 'default = "unset"') + block('output "o"
 
 class IgnoredInputs(ProjectCase):
     def found(self, *arguments, **variables):
-        return [(d["code"], d["class"]) for d in self.json("check", "-json", *arguments, **variables)["diagnostics"]]
+        return [(d["code"], d["class"])
+                for d in self.json("check", "-fail-on=error", "-json", *arguments, **variables)["diagnostics"]]
 
     def test_environment_variables(self):
         self.write(SALT)
@@ -62,7 +63,7 @@ class IgnoredInputs(ProjectCase):
                     "network/main.tf": backend + 'variable "env" {}\n' + block('output "id"', "value = var.env"),
                     "app/main.tf": backend + reader("dev")})
         self.pravoc("init", "-q", program="git")
-        self.says("check -strict ./...", "in environment `prod`", "[other-environment-state]")
+        self.says("check -all -strict ./...", "in environment `prod`", "[other-environment-state]")
         self.write("app/main.tf", backend + reader("${var.env}"))
         self.assertEqual(self.found("./..."), [])
 

@@ -193,14 +193,16 @@ def exit_codes_and_fixes(parent):
             block('output "key"', value=SECRET) + instance('amii = "a"\nuser_data_wo = var.boot'))
     work = Repository(parent, text)
     expect_equal("all four", {row[0] for row in work.findings()} & IDS, IDS - {"assumed-write-only"})
-    expect("they fail only under -strict", work.check().returncode == 0 and work.check("-strict").returncode != 0, "")
+    expect("they fail the gate, but are no errors",
+           work.check().returncode == 1 and work.check("-fail-on=error").returncode == 0, "")
     expect("the summary agrees", "not fully checked for aws" in work.check().stdout, "")
     work.check("-fix")
     expect_equal("-fix applies no guess", (work.path / "main.tf").read_text(), text)
     work.check("-fix=likely-sensitive-output")
     expect("a fix by id", "likely-sensitive-output" not in [row[0] for row in work.findings()], "")
     slip = Repository(parent, block('resource "aws_db_instance" "a"', pssword='"hunter2Xk29"'))
-    expect("a misspelt secret is not quoted", "hunter2" not in slip.says("check", "did you mean `password`?"), "")
+    expect("a misspelt secret is not quoted", "hunter2" not in slip.says("check", "did you mean `password`?", code=1),
+           "")
     expect_equal("suppression", found(parent, instance("# pravoc:ignore misspelt-argument\namii = 1")), [])
 
 

@@ -27,7 +27,8 @@ def reader(*values, config='bucket = "b", key = "net"', more=""):
 
 class LinkedStates(Case):
     def findings(self, *arguments, code=0):
-        diagnostics = self.project.json("check", "-json", *(arguments or ["./..."]), code=code)["diagnostics"]
+        diagnostics = self.project.json("check", "-fail-on=error", "-json", *(arguments or ["./..."]),
+                                        code=code)["diagnostics"]
         return [d for d in diagnostics if d["code"] in (MISSING, SECRET)]
 
     def places(self, *arguments):
@@ -40,10 +41,10 @@ class LinkedStates(Case):
         self.project.write({"net/main.tf": backend() + PLAIN,
                             "app/main.tf": reader(f"{OUTPUTS}.vpc_id", f"{OUTPUTS}.vpcid")})
         self.assertEqual(self.places(), [(MISSING, "app/main.tf", 7)])
-        self.project.says("check ./...", "`net` has no output `vpcid`", "did you mean `vpc_id`?")
+        self.project.says("check ./...", "`net` has no output `vpcid`", "did you mean `vpc_id`?", code=1)
         self.project.run("check", "-strict", "./...", code=1)
         self.assertEqual(self.findings("app"), [])
-        self.project.run("check", "-fix", "./...")
+        self.project.run("check", "-fix", "./...", code=1)
 
     def test_the_ways_to_name_an_output(self):
         self.project.write({
@@ -178,7 +179,8 @@ inputs = {{
 }}
 '''})
         self.assertEqual(sorted(self.missing()), ["absent", "by_state", "included"])
-        self.assertRegex(self.project.run("check", "./...").stderr, r"live/app/terragrunt.hcl:12:\d+: also read here")
+        self.assertRegex(self.project.run("check", "-fail-on=error", "./...").stderr,
+                         r"live/app/terragrunt.hcl:12:\d+: also read here")
         self.project.run("check", "-baseline=b.json", "-update-baseline", "./...")
         self.assertEqual(self.findings("-baseline=b.json", "./..."), [])
 

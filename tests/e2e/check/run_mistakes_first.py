@@ -12,7 +12,7 @@ def parameter(value):
 
 class MistakesFirst(ProjectCase):
     def listed(self, *arguments):
-        return re.findall(r"\[([a-z-]+)\]$", self.pravoc("check", *arguments).stderr, re.M)
+        return re.findall(r"\[([a-z-]+)\]$", self.pravoc("check", "-fail-on=error", *arguments).stderr, re.M)
 
     def test_order(self):
         self.write("main.tf", 'resource "random_password" "a" { length = 8 }\n' +
@@ -39,7 +39,7 @@ class MistakesFirst(ProjectCase):
 
     def test_uninstalled_modules(self):
         self.write("main.tf", "".join(f'module "m{i}" {{ source = "a/b/c" }}\n' for i in range(30)))
-        text = self.pravoc("check", "-compact").stderr
+        text = self.pravoc("check", "-all", "-compact").stderr
         self.assertIn("29 more", text)
         self.assertEqual(text.count("main.tf:"), 5)
 
@@ -48,7 +48,7 @@ class MistakesFirst(ProjectCase):
                     "unit/main.tf": 'output "o" { value = var.stage }\n',
                     "unit/terragrunt.hcl": block('generate "a"', 'path = "a.tf"',
                                                  'contents = file("../shared/common.tf")')})
-        self.assertEqual(self.listed("./..."), ["unused-local"])
+        self.assertEqual(self.listed("-all", "./..."), ["unused-local"])
 
     def test_a_field_that_refers_to_itself(self):
         self.write("main.cue", 'package p\nimport "pravo.dev/pravo"\n'

@@ -25,7 +25,8 @@ def policy(expression):
 class OfflineRules(ProjectCase):
     def found(self, text, others=None):
         self.write({"main.tf": text} | (others or {}))
-        return [d["summary"] for d in self.json("check", "-json")["diagnostics"] if d["code"] == "apply-would-fail"]
+        return [d["summary"] for d in self.json("check", "-fail-on=error", "-json")["diagnostics"]
+                if d["code"] == "apply-would-fail"]
 
     def test_a_repeated_priority(self):
         self.assertIn('priority `40` conflicts with `aws_lb_listener_rule.r["blog"]`', self.found(RULES)[0])
@@ -57,7 +58,7 @@ class OfflineRules(ProjectCase):
         for count in 5000, 5001:
             self.write("main.tf", block('resource "aws_lb_listener_rule" "r"', f"count = {count}",
                                         'listener_arn = "l${count.index}"', "priority = 1"))
-            self.assertEqual("[evaluation-incomplete]" in self.pravoc("check").stderr, count > 5000)
+            self.assertEqual("[evaluation-incomplete]" in self.pravoc("check", "-all").stderr, count > 5000)
 
     def test_what_proves_no_conflict(self):
         first = VPCS + 'variable "n" {}\n' + subnet("a", "aws_vpc.v[0].id", "10.0.1.0/24")

@@ -41,7 +41,7 @@ def submodules(top):
         (repository.path / "shared").mkdir()
         expect_equal(source, repository.findings(),
                      [("module-directory-missing", "main.tf", 2), ("unused-variable", "main.tf", 11)])
-        repository.says("check", "git submodule update --init")
+        repository.says("check -all", "git submodule update --init")
         repository.run("validate", code=1)
         repository.write("shared/README", "checked out")
         repository.run("check", code=1)
@@ -56,7 +56,7 @@ def submodules(top):
 def downloaded_packages(top):
     inside = CALL % "./.terraform/modules/all/db" + variables("name")
     repository = Repository(top, {"main.tf": 'module "all" { source = "git::https://example.com/a.git" }\n' + inside})
-    repository.says("check", "module `all` is not installed [module-directory-missing]")
+    repository.says("check -all", "module `all` is not installed [module-directory-missing]")
     repository.says("check", "module-directory-missing", code=1, TF_DATA_DIR="elsewhere")
     repository.write(inside)
     repository.says("check", "module-directory-missing", code=1)
@@ -66,7 +66,7 @@ def git_crypt(top):
     repository = Repository(top, {"main.tf": variables("spare"), "terraform.tfvars": ENCRYPTED})
     expect_equal("a variable file", [code for code, _, _ in repository.findings()],
                  ["file-not-text", "unused-variable"])
-    repository.says("check", "git-crypt unlock")
+    repository.says("check -all", "git-crypt unlock")
     repository.says("plan", "file-not-text", code=1)
     repository.write("terraform.tfvars", ENCRYPTED.replace("GITCRYPT", "WHATEVER"))
     repository.says("check", "file-not-text", code=1)

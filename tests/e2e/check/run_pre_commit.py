@@ -33,7 +33,7 @@ def body(top):
     gate = re.search(r"```yaml\n(# \.pre-commit-config.*?)```", guide, re.S)[1]
     gate = gate.replace("URL_OF_THE_PRAVO_REPOSITORY", str(hooks.path))
     gate = gate.replace("COMMIT", repr(run(hooks, "git", "rev-parse", "HEAD").stdout.strip()))
-    user.write({".pre-commit-config.yaml": gate.replace("pravoc-gate", "pravoc-check")})
+    user.write({".pre-commit-config.yaml": gate})
     run(user, pre_commit, "install")
 
     answer = commit(user, {"-a b.tf": 'variable "a" {\ndefault=1\n}\n', "x.tf.json": "{}", "m/main.tf": variables("m"),
@@ -41,16 +41,16 @@ def body(top):
     expect("fmt stops the commit", answer.returncode == 1 and user.read("-a b.tf") == variables("a"),
            answer)
     answer = commit(user, {})
-    expect("warnings pass by default", answer.returncode == 0 and answer.stderr.count("Passed") == 2, answer)
+    expect("advice passes by default", answer.returncode == 0 and answer.stderr.count("Passed") == 2, answer)
     answer = commit(user, {"m/main.tf": variables("renamed")})
     expect("an unchanged caller is checked", answer.returncode == 1 and "envs/p/main.tf" in answer.stderr, answer)
     answer = commit(user, {"m/main.tf": variables("m") + LEAK.replace("ephemeral = true",
                                                                       'ephemeral = true\n  default   = ""')})
     expect("a leak stops the commit", answer.returncode == 1 and "ephemeral-in-resource" in answer.stderr, answer)
     mistake = variables("m") + 'output "o" {\n  value = { a = 1, a = 2 }\n}\n'
-    expect("a mistake passes without a gate", commit(user, {"m/main.tf": mistake}).returncode == 0, "")
-    answer = commit(user, {"m/main.tf": mistake + variables("n"), ".pre-commit-config.yaml": gate})
-    expect("the guide's hook is a gate", answer.returncode == 1 and "[repeated-key]" in answer.stderr, answer)
+    for hook in "pravoc-check", "pravoc-gate":
+        answer = commit(user, {"m/main.tf": mistake, ".pre-commit-config.yaml": gate.replace("pravoc-check", hook)})
+        expect(f"{hook} is a gate", answer.returncode == 1 and "[repeated-key]" in answer.stderr, answer)
     expect("advice passes it", commit(user, {"m/main.tf": variables("m", "n")}).returncode == 0, "")
 
 

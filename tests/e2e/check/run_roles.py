@@ -37,9 +37,9 @@ class Roles(ProjectCase):
                     editor.open("shared/main.tf")
                     self.assertEqual("sensitive-in-output" in editor.codes().get("shared/main.tf", []), is_root)
 
-    def test_plain_check_still_passes_a_called_root(self):
+    def test_a_called_root_has_no_error(self):
         self.write({"shared/main.tf": SHOWN + BACKEND, "app/main.tf": call("../shared")})
-        text = self.says("check ./...", "this is an error if the directory is run as a root")
+        text = self.says("check -fail-on=error ./...", "this is an error if the directory is run as a root")
         self.assertNotIn("exclude", text)
         self.pravoc("check", "shared", code=1)
 

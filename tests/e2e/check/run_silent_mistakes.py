@@ -23,7 +23,7 @@ def call(local, argument):
 
 class SilentMistakes(Case):
     def lines(self, code, *arguments):
-        diagnostics = self.project.json("check", "-json", *arguments)["diagnostics"]
+        diagnostics = self.project.json("check", "-fail-on=error", "-json", *arguments)["diagnostics"]
         return [d["range"]["start"]["line"] for d in diagnostics if d["code"] == code]
 
     def test_repeated_keys(self):
@@ -52,7 +52,7 @@ class SilentMistakes(Case):
                 "(!var.b ? [var.l][length(var.t)] : []) == []"]
         self.project.write({"variables.tf": VARIABLES, "main.tf": outputs(*constant, *true)})
         self.assertEqual(self.lines(CONSTANT), list(range(1, len(constant) + 1)))
-        self.project.says("check", "always false, because a list never equals a tuple", "length(...) == 0")
+        self.project.says("check", "always false, because a list never equals a tuple", "length(...) == 0", code=1)
         self.project.run("apply", "-auto-approve")
         values = self.project.json("output", "-json")
         self.assertEqual([values[f"o{i}"]["value"] for i in range(len(values))],

@@ -162,7 +162,7 @@ def ranking(parent):
     listed = [re.findall(r"\[([a-z-]+)\]$", work.run("check", *options).stderr, re.M) for options in ([], ["-all"])]
     expect("a fix, a manual remedy, and with -all none",
            listed == [["secret-in-state", LITERAL], ["secret-in-state", LITERAL, STAYS]], str(listed))
-    expect("the last kind is counted", re.search(rf"1  {STAYS}", work.run("check").stderr), "")
+    expect("the last kind is counted", re.search(rf"1 {STAYS}", work.run("check").stderr), "")
     strict = Repository(parent, TOKEN + instance("var.api_token")).run("check", "-strict")
     expect("and passes -strict", strict.returncode == 0, strict)
 

@@ -166,8 +166,10 @@ def errors_stay(top):
         codes = [found[0] for found in repository.findings()]
         expect(f"a comment on {code}", codes == sorted([code, "invalid-ignore-comment"]), str(codes))
         repository.write({"pravoc.hcl": 'check {\n  exclude = ["*.tf"]\n}\n'})
+        codes = [found[0] for found in repository.findings()]
+        expect(f"an exclusion of {code}", codes == [code], str(codes))
         codes = [found[0] for found in repository.findings("-baseline=b.json", "-update-baseline")]
-        expect(f"a baseline and an exclusion of {code}", codes == [code], str(codes))
+        expect(f"a baseline with {code}", codes == ([code] if text == LEAK else []), str(codes))
 
 
 def errors_of_roots_only(top):
@@ -175,9 +177,8 @@ def errors_of_roots_only(top):
     ignored = output.replace("output", "# pravoc:ignore sensitive-in-output\noutput")
     repository = Repository(top, {"modules/a/main.tf": output, "modules/b/main.tf": ignored, "root/main.tf": ignored})
     expect("a warning in a library", len(repository.findings("modules/a")) == 1, "")
-    found = repository.findings("-baseline=b.json", "-update-baseline", "./...")
-    expect("only a library's finding is suppressed", [(code, file) for code, file, _ in found]
-           == [("sensitive-in-output", "root/main.tf")], str(found))
+    found = [file for code, file, _ in repository.findings("./...") if code == "sensitive-in-output"]
+    expect("a comment works only in a library", found == ["modules/a/main.tf", "root/main.tf"], str(found))
     codes = [code for code, _, _ in repository.findings("root")]
     expect("the comment in a root is reported", codes == ["invalid-ignore-comment", "sensitive-in-output"], str(codes))
 

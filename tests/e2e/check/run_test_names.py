@@ -69,7 +69,7 @@ def body(top):
         repository.run("test", code=1)
 
     with_run(repository, assertion("output.nmae"))
-    repository.says("check", "did you mean `name`?")
+    repository.says("check", "did you mean `name`?", code=1)
     expect_equal("validate does not report it", "invalid-test-reference" in repository.says("validate"), False)
     repository.write(TEST, "# pravoc:ignore-file invalid-test-reference\n" + repository.read(TEST))
     expect_equal("it can be suppressed", repository.findings(), [])

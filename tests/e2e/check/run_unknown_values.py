@@ -36,7 +36,8 @@ def module_of(address):
 
 
 def compare(project, id_, modules, confirmed):
-    found = {module_of(d["address"]) for d in project.json("check", "-json", "-no-tests")["diagnostics"]
+    found = {module_of(d["address"])
+             for d in project.json("check", "-fail-on=error", "-json", "-no-tests")["diagnostics"]
              if d["code"] == id_}
     for name in sorted(found - confirmed):
         expect(f"seed {SEED}: Terraform confirms `{id_}` in {name}", False, modules[name])

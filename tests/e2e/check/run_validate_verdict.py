@@ -36,7 +36,7 @@ def only_a_warning(project, code):
     expect(f"{code}: a warning", severities == ["warning"] and report["warning_count"] >= 1, answer)
     answer = project.run("validate", "-no-color")
     expect(f"{code}: text", "some validation warnings" in answer.stdout, answer)
-    project.says("check", f"[{code}]", code=1 if code.startswith("ephemeral-") else 0)
+    project.says("check -fail-on=error", f"[{code}]", code=1 if code.startswith("ephemeral-") else 0)
 
 
 def commands(root):

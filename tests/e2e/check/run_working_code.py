@@ -189,7 +189,7 @@ def everything(root):
         one = Directory(root, name, text)
         one.fails(message, "plan", "-var=on=true")
         if not PEER:
-            one.ends_with(one.run("validate", code=None).returncode, "check")
+            one.ends_with(one.run("validate", code=None).returncode, "check", "-fail-on=error")
         one.succeeds("apply", "-auto-approve")
         one.succeeds("destroy", "-auto-approve")
     for name, (text, value) in WORKING.items():

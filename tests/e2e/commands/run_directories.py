@@ -113,7 +113,7 @@ class Directories(ProjectCase):
         self.write("pravoc.hcl", 'plan { strict = "yes" }')
         self.says("plan net", "../pravoc.hcl:1", code=1)
         self.write("pravoc.hcl", block("plan", "strict = true", "incremental = true"))
-        self.says("check net", "`incremental` has no effect", "1 warning")
+        self.says("check net", "`incremental` has no effect", "1 warning", code=1)
 
     def test_a_saved_plan_applies_where_it_was_asked_for(self):
         self.pravoc("init", "-q", program="git")
@@ -201,7 +201,7 @@ class Directories(ProjectCase):
         self.assertNotIn("Terraform", self.says("apply artifact.zip", "unpack it", code=1))
 
     def test_advice_names_the_directory(self):
-        self.says("check", "`DIR/...`")
+        self.says("check", "`DIR/...`", code=1)
         for command in ("plan", "drift", "validate ."):
             self.says(command, "`DIR/...`", code=1)
         self.says("init app", "`pravoc plan app`")

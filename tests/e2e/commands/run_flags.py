@@ -198,7 +198,7 @@ def lint(root):
                                   'variable "e" {\n  default   = "x"\n  ephemeral = true\n}\n'
                                   'resource "terraform_data" "c" {\n  lifecycle {\n    precondition {\n'
                                   '      condition     = var.e != ""\n      error_message = "not ${var.e}"\n    }\n  }\n}\n')
-    answer = run("check", cwd=path)
+    answer = run("check", "-all", cwd=path)
     expect("check has lint", all(f"[{i}]" in answer.stderr for i in ("unused-variable", "ephemeral-in-message")), answer)
     answer = run("validate", cwd=path)
     expect("validate, too", "[unused-variable]" in answer.stderr, answer)

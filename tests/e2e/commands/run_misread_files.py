@@ -13,7 +13,7 @@ class MisreadFiles(Case):
             self.assertNotIn("misread-file", project.says("check"))
             for cause, data in (("CR", text.replace("\n", "\r").encode()), ("UTF-16", text.encode("utf-16"))):
                 (project.path / name).write_bytes(data)
-                self.assertNotIn("hush", project.says("check", name, cause, "[misread-file]"))
+                self.assertNotIn("hush", project.says("check -fail-on=error", name, cause, "[misread-file]"))
 
     def test_target_file(self):
         self.project.write('resource "terraform_data" "a" {}')

@@ -27,7 +27,7 @@ class Slips(Case):
         project = self.new_project({"main.cue": f"{HEAD}{source}\n"} | (files or {}))
         project.environment["PRAVO_OWN_PROVIDERS"] = "all"
         with self.subTest(source):
-            text = project.says(command, *words, code=code)
+            text = project.says(command.replace("check", "check -all -fail-on=error"), *words, code=code)
             if not words:
                 self.assertNotRegex(text, r"\[(spec-|unused-field)")
 

@@ -94,7 +94,7 @@ class BeforeInit(Case):
                             (f"_x: bool\nif _x {{{LEAK}}}\n", "_x"), ("n: 1 & 2\n", "cue-conflict")):
             with self.subTest(text):
                 self.write(text)
-                self.says("check", plain, code=None)
+                self.says("check -all", plain, code=None)
                 self.assertNotRegex(self.says("check -prove -strict", UNPROVED, code=1),
                                     "reaches nothing|has no ephemeral")
                 result = self.check()
@@ -158,7 +158,7 @@ class AfterInit(BeforeInit):
 
     def test_variable_files_get_a_warning(self):
         self.project.write({"terraform.tfvars": "a = 1\n", "b.auto.tfvars.json": "{}"})
-        for command in ("check", "plan"):
+        for command in ("check -fail-on=error", "plan"):
             self.says(command, "`terraform.tfvars` has no effect", "`b.auto.tfvars.json` has no", DB_PASSWORD="x")
 
 

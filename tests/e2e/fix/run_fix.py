@@ -153,7 +153,7 @@ def skipped_blocks(root):
     ]:
         files = {"main.tf": declared + 'module "m" {\n  source = "./m"\n}\n', "m/main.tf": "locals {\n  a = 1\n}\n",
                  name: text}
-        answer = Sources(root, files).check("-compact")
+        answer = Sources(root, files).check("-all", "-compact")
         unused = re.findall(r"^(\S+?):.* `(\S+)` is .*not used", answer.stdout + answer.stderr, re.M)
         expect(f"used in {text[:12]}", sorted(unused) == [("m/main.tf", "a"), ("main.tf", "ab")], answer)
 
@@ -169,7 +169,7 @@ def masks(root):
         ('1\n  db_password = "hunter"', 'db_password = "..."'),
     ]:
         project = Sources(root, {"main.tf": f"locals {{\n  a = {value}\n}}\n"})
-        diff, snippets = project.check("-diff"), project.check("-json")
+        diff, snippets = project.check("-all", "-diff"), project.check("-json")
         outputs = [diff.stdout, diff.stderr,
                    str([found["snippet"]["code"] for found in json.loads(snippets.stdout)["diagnostics"]])]
         expect(f"masked: {value}", all(shown in text and not re.search("hun|ter[@&\"]", text) for text in outputs),

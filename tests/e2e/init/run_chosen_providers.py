@@ -263,7 +263,7 @@ def own_providers(base):
     answer = place.run("check")
     expect("own: and `check` knows their arguments", answer.returncode == 1 and "lenght" in answer.stderr + answer.stdout, answer)
     shutil.rmtree(place.path / ".terraform")
-    answer = place.run("check")
+    answer = place.run("check", "-fail-on=error")
     expect("own: which it does not before `init`", answer.returncode == 0, answer)
 
 

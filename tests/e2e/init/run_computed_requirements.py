@@ -35,7 +35,7 @@ class ComputedRequirements(ProjectCase):
                                  ([], "static-value-missing")):
                 self.write(requires(f"{argument} = var.v") + block('variable "v"', *lines))
                 self.assertNotIn("hush", self.refused(error, "init").stderr)
-            self.project.says("check", "static-value-missing")
+            self.project.says("check -all", "static-value-missing")
             self.write(requires(f"{argument} = terraform_data.a.id") + 'resource "terraform_data" "a" {}\n')
             self.refused("not-static", "init")
 

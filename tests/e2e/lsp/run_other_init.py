@@ -67,7 +67,7 @@ class AfterTerraform(Case):
 
     def test_check_loads_once_and_only_on_request(self):
         self.init()
-        self.project.says("check", "not fully checked", "cyrilgdn/postgresql", "`-load-schemas`")
+        self.project.says("check -fail-on=error", "not fully checked", "cyrilgdn/postgresql", "`-load-schemas`")
         self.assertFalse(self.log.exists())
         files = sorted(self.project.path.rglob("*"))
         for command in ("check -load-schemas", "check -load-schemas", "check"):
@@ -182,7 +182,7 @@ class AfterTerraform(Case):
                             "main.tf": f'module "m" {{\n  source = "git::file://{self.home}/module"\n  size = 1\n}}\n'})
         for command in ("init -q", "add .", "-c user.name=a -c user.email=a@example.com commit -qm first"):
             subprocess.run(["git", *command.split()], cwd=self.home / "module", check=True)
-        self.project.says("check", "Run `terraform get` or `tofu get`", "run `terraform init`")
+        self.project.says("check -all", "Run `terraform get` or `tofu get`", "run `terraform init`")
         self.project.says("check -load-schemas -fail-on=secret", "a remote module is not installed", code=1)
         self.project.run("get", program=peers.program(self.other))
         self.project.run("check", "-load-schemas")

@@ -236,7 +236,7 @@ class Published(ProjectCase):
         self.says("check", "log_level", code=1)
         self.write('variable "subnet_key" { default = "privat" }\n' + data(
             "a", 'for_each = toset(["subnet-0a1b2c3d4e5f"])', "input = { private = 1 }[var.subnet_key]"))
-        self.says("check -compact", "`privat`", 'a["subnet-0a1b2c3d4e5f"]')
+        self.says("check -compact", "`privat`", 'a["subnet-0a1b2c3d4e5f"]', code=1)
 
     def test_a_proof_says_that_other_roots_can_read_an_output(self):
         self.write('variable "s" { sensitive = true }\n' + block('output "o"', "value = var.s", "sensitive = true"))

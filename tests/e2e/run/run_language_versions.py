@@ -36,7 +36,7 @@ class Versions(ProjectCase):
         self.project.write("m/main.tf", 'terraform { required_version = ">= 1.17" }\n')
         for pin, release in (("~> 1.17", "1.17.0"), ("1.17.2", "1.17.2"), ("> 1.99.70, != 1.99.71", "1.99.72")):
             self.write(f'terraform {{ required_version = "{pin}" }}\nmodule "m" {{ source = "./m" }}\n')
-            for command in ("init", "validate", "check", "plan", "apply -auto-approve"):
+            for command in ("init", "validate", "check -all", "plan", "apply -auto-approve"):
                 said = self.project.says(command, f'accept_version = "{release}"', PRAVO_ACCEPT_VERSION="1.9.0")
                 self.assertEqual(said.count("[later-version]"), 1, said)
                 self.assertNotIn("later-version", self.project.says(command, PRAVO_ACCEPT_VERSION=release))

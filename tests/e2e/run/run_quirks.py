@@ -87,7 +87,7 @@ class Expressions(QuirkCase):
         for expression, value, warning in EXPRESSIONS + MERGES:
             with self.subTest(expression):
                 self.configure([expression])
-                self.warns(warning, "check")
+                self.warns(warning, "check -all -fail-on=error")
                 self.warns(warning, "apply -auto-approve")
                 self.assertEqual(self.outputs()["v"], [value])
 
@@ -146,7 +146,7 @@ class Lifecycle(QuirkCase):
             self.write('variable "build" { default = "1" }\nvariable "size" { default = "s" }\n' + data(
                 "a", "count = 2", "input = " + value % "{ build = var.build, size = var.size }",
                 f"lifecycle {{ ignore_changes = [{ignored}] }}"))
-            self.warns(warning, "check")
+            self.warns(warning, "check -all -fail-on=error")
             self.warns(None, "apply -auto-approve")
             self.warns(None, "plan -var build=2")
             self.warns(warning, "plan -var size=l")

@@ -69,8 +69,8 @@ def sources(root):
     for files in [{"main.tf": VARIABLE, "terraform.tfvars": '# live\rv = "live"\r'},
                   {"main.tf": "// all\r" + VARIABLE.replace("\n", "\r")}]:
         directory = project(root, files)
-        for command in ("check", "plan"):
-            says(f"{command}: a comment hides the file", run(directory, command), 0, "[carriage-return-in-comment]")
+        for command, code in ("check", 1), ("plan", 0):
+            says(f"{command}: a comment hides the file", run(directory, command), code, "[carriage-return-in-comment]")
     directory = project(root, {"a.cue": "package p\nx: 1\n", "b.cue": "package p\n// y\ry: 1\r"})
     says("a comment hides a CUE file", run(directory, "cue", "export"), 0, "[carriage-return-in-comment]")
     directory = project(root, {"main.tf": BOM + "# all\r\n" + VARIABLE.replace("\n", "\r\n") + "# end\r"})
@@ -97,8 +97,8 @@ def decoded_files(root):
         ("csvdecode", "a, b\n1, 2\n", "space"),
     ]:
         directory = decoding(function, contents)
-        for command in ("check", "plan"):
-            says(f"{command} warns of {contents[:20]!r}", run(directory, command), 0, "[misread-file]", phrase)
+        for command, code in ("check", 1), ("plan", 0):
+            says(f"{command} warns of {contents[:20]!r}", run(directory, command), code, "[misread-file]", phrase)
     for function, contents, value in [
         ("csvdecode", 'a,"b, c"\r\n"1\r2",\u201cx\u201d\r\n', [{"a": "1\r2", "b, c": "\u201cx\u201d"}]),
         ("yamldecode", BOM + "a: 1\r\nb: 2\r\n", {"a": 1, "b": 2}),
@@ -142,7 +142,7 @@ def states_and_plans(root):
 
 def data_directory(root):
     directory = project(root, {"main.tf": VARIABLE, ".terraform/modules/modules.json": "{}".encode("utf-16")})
-    says("a module manifest in UTF-16", run(directory, "check"), 0, "UTF-16")
+    says("a module manifest in UTF-16", run(directory, "check", "-all"), 0, "UTF-16")
     directory = project(root, {"main.tf": VARIABLE, ".terraform/terraform.tfstate": "{}".encode("utf-16")})
     says("a backend record in UTF-16", run(directory, "plan"), 1, "UTF-16")
     result = run(project(root, {".terraform/environment": BOM + "live\r\n"}), "workspace", "show")

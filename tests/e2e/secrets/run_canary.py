@@ -253,7 +253,7 @@ def good_runs(place):
     place.run("plan -json", "plan", "-json", *place.given, "-var=version_of_it=2")
     place.apply("apply -json", "-json", "-var=version_of_it=2")
     place.run("the most verbose logs", "plan", "-refresh-only", *place.given, TF_LOG="trace")
-    place.run("check -prove", "check", "-prove", "-json")
+    place.run("check -prove", "check", "-prove", "-json", "-fail-on=error")
     place.run("audit", "audit", "-json")
 
 

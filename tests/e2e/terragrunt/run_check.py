@@ -91,7 +91,7 @@ class Check(Units):
         self.assertNotIn("not checked", self.says("check -fail-on=error ./..."))
         self.edit("live/b/terragrunt.hcl", "ref=v1", "ref=v2")
         self.says("init ./...", "[module-not-fetched]")
-        self.says("check ./...", "not checked: 1 of 2")
+        self.says("check ./...", "not checked: 1 of 2", code=1)
 
     def test_a_computed_file_does_not_tie_units_together(self):
         generate = block('generate "g"', 'path = "g.tf"', 'if_exists = "overwrite"', 'contents = run_cmd("true")')

@@ -66,8 +66,8 @@ class Commands(Case):
 
     def test_a_name_that_is_not_utf8_is_reported(self):
         self.project.write({"caf\udce9/main.tf": FORMATTED, "other/main.tf": FORMATTED})
-        self.project.says("check ./...", "caf", "is not read")
-        self.assertNotIn("caf", self.project.run("check", "other/...").stderr)
+        self.project.says("check -all -fail-on=error ./...", "caf", "is not read")
+        self.assertNotIn("caf", self.project.run("check", "-all", "-fail-on=error", "other/...").stderr)
 
     def test_slow_pipes(self):
         """Another process may have made them non-blocking."""

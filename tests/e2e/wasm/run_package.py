@@ -38,6 +38,9 @@ def test(directory):
 
     says(1, "[ephemeral-in-resource]", "check", "leak")
     says(0, "no errors", "-chdir=fixed", "check")
+    (work / "slip").mkdir()
+    (work / "slip/main.tf").write_text('output "o" { value = { a = 1, a = 2 } }\n')
+    says(1, "[repeated-key]", "check", "slip")
     says(0, 'variable "headers" ephemeral', "ir", "fixed")
     says(0, "write-only", "explain", "ephemeral-in-resource")
     says(1, "needs pravoc for Linux", "apply")

@@ -22,7 +22,8 @@ WITHOUT_TRACE = {"ephemeral-root-output", "invalid-trigger"}
 
 
 def check(pravoc, directory):
-    run = subprocess.run([pravoc, "check", "-json", str(directory)], capture_output=True, text=True, timeout=60)
+    run = subprocess.run([pravoc, "check", "-json", "-fail-on=error", str(directory)], capture_output=True, text=True,
+                         timeout=60)
     if run.returncode not in (0, 1):
         raise RuntimeError(f"exit code {run.returncode}: {run.stderr.strip()[-300:]}")
     answer = json.loads(run.stdout)

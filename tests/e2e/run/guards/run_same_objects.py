@@ -88,7 +88,7 @@ class SameObjects(Depot):
         self.pravoc("check", "-strict")
         self.write(later("x") + block("locals", f"name = {name}") + item("a", name) + item("b", "local.name"))
         self.assertEqual(self.plan(code=1).findings, [("error", "duplicate-identity", "depot_item.b")])
-        self.says("check", "[same-unique-name]", "(known after apply)")
+        self.says("check", "[same-unique-name]", "(known after apply)", code=1)
 
     def test_a_password_moves_to_another_root(self):
         self.write({"old/main.tf": password("a"), "new/main.tf": resource("terraform_data.a")})

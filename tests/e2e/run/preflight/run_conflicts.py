@@ -182,7 +182,7 @@ class Duplicates(Depot):
     TWICE = ("error", "duplicate-identity", "depot_item.b")
 
     def checked(self, code):
-        diagnostics = json.loads(self.out("check", "-json", code=code))["diagnostics"]
+        diagnostics = json.loads(self.out("check", "-fail-on=error", "-json", code=code))["diagnostics"]
         return [(d["severity"], d["address"]) for d in diagnostics if d["code"] == "duplicate-identity"]
 
     def test_found_without_a_request(self):

@@ -50,7 +50,7 @@ class Policies(ProjectCase):
         for i, text in enumerate(documents):
             self.write({f"{i}.json": text,
                         f"{i}.tf": block(f'resource "aws_iam_policy" "p{i}"', f'policy = file("{i}.json")')})
-        reported = {d["range"]["filename"] for d in self.json("check", "-json")["diagnostics"]
+        reported = {d["range"]["filename"] for d in self.json("check", "-fail-on=error", "-json")["diagnostics"]
                     if d["code"] == "apply-would-fail"}
         self.assertTrue(50 < len(reported) < 150, len(reported))
         iam = clients(self.enterContext(Server()).url)("iam")
@@ -71,7 +71,8 @@ class Policies(ProjectCase):
             for kind, (argument, elements) in kinds.items():
                 document = json.dumps({"Statement": [{"Effect": "Allow", "Action": "*"} | elements | fault] * 2})
                 self.write(f"{kind}.tf", block(f'resource "{kind}" "p"', f"{argument} = jsonencode({document})"))
-            self.assertEqual({d["range"]["filename"][:-3] for d in self.json("check", "-json")["diagnostics"]
+            self.assertEqual({d["range"]["filename"][:-3]
+                              for d in self.json("check", "-fail-on=error", "-json")["diagnostics"]
                               if d["code"] == "apply-would-fail"}, refused, fault)
 
     def test_a_partly_unknown_document(self):
@@ -83,7 +84,7 @@ class Policies(ProjectCase):
             self.pravoc("init")
             for command, code in ("check", "[apply-would-fail]"), ("plan", "[malformed-policy]"):
                 self.write(name, text)
-                self.assertIn(code, self.pravoc(command).stderr)
+                self.assertIn(code, self.pravoc(command, code=int(command == "check")).stderr)
                 self.write(name, text.replace("s3.Get", "s3:Get"))
                 self.assertNotIn(code, self.pravoc(command).stderr)
 

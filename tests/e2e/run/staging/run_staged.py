@@ -413,7 +413,7 @@ subnets: {for zone in ["a", "b"] {(zone): _data}}
 
     def test_labels_and_conditions(self):
         self.write("main.cue", self.HEAD + self.ROUTES + 'if subnets.a.id != "" {extra: _data}\n')
-        checked = self.pravoc("check")
+        checked = self.pravoc("check", code=1)
         self.assertIn("instances-unknown", checked.stdout + checked.stderr)
         self.fails_with(STAGED, "plan")
         self.assertIn("5 added", self.converges())

@@ -16,8 +16,8 @@ class Check(Encrypted):
                                    ({}, settings)):
             self.fresh_directory()
             self.write({"main.tf": declarations, **files})
-            self.assertNotIn("warning:", self.pravoc("check", TF_ENCRYPTION=environment).stderr)
-        self.assertIn("[unused-variable]", self.pravoc("check").stderr)
+            self.assertNotIn("warning:", self.pravoc("check", "-all", TF_ENCRYPTION=environment).stderr)
+        self.assertIn("[unused-variable]", self.pravoc("check", "-all").stderr)
 
     def test_errors(self):
         for settings, diagnostic, line in (
