@@ -1,0 +1,3 @@
+servers = {
+  web = { disk = 20 }
+}

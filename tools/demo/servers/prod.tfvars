@@ -1,0 +1,4 @@
+servers = {
+  web = { disk = 80 }
+  db  = { size = 200 }
+}
