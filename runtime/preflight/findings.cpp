@@ -128,12 +128,16 @@ Diagnostic Finding::created_before_destroy() const {
   return finished(*this, std::move(d), false);
 }
 
-std::string import_block(const InstanceAddress& address, const Value& id, const Value& identity) {
+std::string import_key_text(const Value& id, const Value& identity) {
   const runtime::Notation& notation = runtime::notation_of(ValueSyntax::Terraform);
+  return identity.is_null() ? literal_text(id, notation) : identity_text(identity, notation);
+}
+
+std::string import_block(const InstanceAddress& address, const Value& id, const Value& identity) {
   const std::string to = runtime::escape_controls(address.to_string());
   return identity.is_null()
-             ? fmt::format("import {{\n  to = {}\n  id = {}\n}}", to, literal_text(id, notation))
-             : fmt::format("import {{\n  to       = {}\n  identity = {}\n}}", to, identity_text(identity, notation));
+             ? fmt::format("import {{\n  to = {}\n  id = {}\n}}", to, import_key_text(id, identity))
+             : fmt::format("import {{\n  to       = {}\n  identity = {}\n}}", to, import_key_text(id, identity));
 }
 
 std::string late_release_help(const InstanceAddress& taker) {

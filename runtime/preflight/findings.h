@@ -47,6 +47,8 @@ struct Finding {
 Diagnostic invalid_rule(const PreflightRule& rule, SourceRange range, std::string_view why);
 
 // In the Terraform language. The identity counts unless it is null.
+// The identity, or else the id, as an expression.
+std::string import_key_text(const Value& id, const Value& identity);
 std::string import_block(const InstanceAddress& address, const Value& id, const Value& identity);
 std::string late_release_help(const InstanceAddress& taker);
 // Whether it says that a create would overwrite an object, or remove its members.

@@ -85,7 +85,7 @@ void add_import(const FinishedPlan& with, preflight::RuleBook& book, const Insta
 }
 
 bool report_wanted_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& wanted, std::vector<Hazard>& out) {
-  return report_wanted_as(sameness_of_roots(destroy, wanted), destroy, wanted, out);
+  return report_wanted_as('`' + wanted.object->address + '`', sameness_of_roots(destroy, wanted), destroy, wanted, out);
 }
 
 bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& kept, std::vector<Hazard>& out) {
@@ -106,22 +106,25 @@ bool report_contents_elsewhere(const ObjectOfRoot& destroy, const ObjectOfRoot& 
 }
 
 // An API returns some secrets only once. After the move no state would have them, and their users would get null.
+// An import also lacks the version of a write-only value, so the next update overwrites that.
 bool report_lost_secret(const ObjectOfRoot& forget, const ObjectOfRoot& other, std::vector<Hazard>& out) {
   const Value& imported = other.object->keys.value;
   const auto lost = std::ranges::find_if(forget.object->secrets, [&](const std::string& name) {
     const Value* value = imported.is_keyed() ? imported.find(name) : nullptr;
     return value == nullptr || is_unset(*value);
   });
-  if (other.object->use != RootObject::Use::Import || lost == forget.object->secrets.end() ||
+  const bool is_lost = lost != forget.object->secrets.end();
+  if (other.object->use != RootObject::Use::Import || (!is_lost && other.object->write_only.empty()) ||
       forget.object->keys.type != other.object->keys.type || sameness_of_roots(forget, other) < Sameness::Possible)
     return false;
   Diagnostics found;
   found
       .emit({}, diag::ImportMissing, forget.object->address, other.root->label,
-            fmt::format("imports it as `{}` without its `{}`", other.object->address, *lost))
+            fmt::format("imports it as `{}` {} its `{}`", other.object->address, is_lost ? "without" : "and overwrites",
+                        is_lost ? *lost : other.object->write_only.front()))
       .address(forget.object->address)
       .help(std::string(kLeaveValue));
-  add_hazard_of_root(*forget.object, found, "if nothing needs that value", out).stake = Stake::Secret;
+  add_hazard_of_root(*forget.object, found, "if nothing needs the present value", out).stake = Stake::Secret;
   return true;
 }
 
@@ -155,7 +158,7 @@ bool report_created_twice(const ObjectOfRoot& first, const ObjectOfRoot& second,
 
 }  // namespace
 
-bool report_wanted_as(Sameness same, const ObjectOfRoot& destroy, const ObjectOfRoot& wanted,
+bool report_wanted_as(std::string_view as, Sameness same, const ObjectOfRoot& destroy, const ObjectOfRoot& wanted,
                       std::vector<Hazard>& out) {
   using enum RootObject::Use;
   const RootObject& lost = *destroy.object;
@@ -169,10 +172,8 @@ bool report_wanted_as(Sameness same, const ObjectOfRoot& destroy, const ObjectOf
       fmt::format("the root `{}` {}", wanted.root->label,
                   same == Sameness::Certain ? fmt::format("{}s", verb) : fmt::format("seems to {}", verb));
   Diagnostics found;
-  (use == Create
-       ? found.emit({}, diag::MoveMissing, lost.address,
-                    fmt::format("{} it again as `{}`", who, wanted.object->address))
-       : found.emit({}, diag::DestroyStillUsed, lost.address, fmt::format("{} as `{}`", who, wanted.object->address)))
+  (use == Create ? found.emit({}, diag::MoveMissing, lost.address, fmt::format("{} it again as {}", who, as))
+                 : found.emit({}, diag::DestroyStillUsed, lost.address, fmt::format("{} as {}", who, as)))
       .address(lost.address)
       .help(lost.advice + (use == Create && lost.can_be_imported ? ", and import it in the other root" : ""));
   Hazard& hazard = add_hazard_of_root(lost, found, "to destroy it with its contents", out);
@@ -278,6 +279,7 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
     added.is_undeclared = node == kNoNode;
     added.open_arguments = std::move(open);
     added.secrets = std::move(secrets);
+    if (change.action != Action::NoOp) added.write_only = change.write_only;
     added.can_be_imported = can_be_imported;
     if (may_move && use != Create && can_be_imported && change.deposed.empty() &&
         !plan.review.renames.contains(change.address.to_string()))

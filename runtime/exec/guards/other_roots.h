@@ -30,7 +30,8 @@ struct RootObject {
   std::vector<std::string> open_arguments{};
   // Of one that leaves: the attributes with a secret that its provider has computed.
   std::vector<std::string> secrets{};
-  bool can_be_imported = false;  // it is remote, and no key or token whose secret only its create has returned
+  bool can_be_imported = false;           // it is remote, and no key or token whose secret only its create has returned
+  std::vector<std::string> write_only{};  // the arguments that its change sends
 };
 
 struct RootObjects {
@@ -42,6 +43,7 @@ struct RootObjects {
   std::vector<std::string> earlier{};  // the labels of the roots that are applied before it
   // An expression that holds in this environment alone. Empty if the root has no other, and nothing if none is known.
   std::optional<std::string> condition{};
+  std::string directory{};
 };
 
 struct ObjectOfRoot {
@@ -57,9 +59,9 @@ bool are_other_environments(const RootObjects& a, const RootObjects& b);
 // Roots often have other default tags, so tags are left out.
 bool has_planned_arguments(const RootObject& old, const RootObject& create);
 
-// Adds the objection of another root to a destroy. False if it has none.
-bool report_wanted_as(preflight::Sameness same, const ObjectOfRoot& destroy, const ObjectOfRoot& wanted,
-                      std::vector<Hazard>& out);
+// Adds the objection of another root to a destroy. False if it has none. `as` names its address there.
+bool report_wanted_as(std::string_view as, preflight::Sameness same, const ObjectOfRoot& destroy,
+                      const ObjectOfRoot& wanted, std::vector<Hazard>& out);
 // With the address that may be published.
 Hazard& add_hazard_of_root(const RootObject& object, const Diagnostics& found, std::string purpose,
                            std::vector<Hazard>& out);

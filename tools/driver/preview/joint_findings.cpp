@@ -45,22 +45,14 @@ Hazards hazards_of_destroy(const affected::RootQuery& query, const Preview& prev
 
 void add_moves(std::span<const runtime::RootObjects> objects, Preview& preview, Hazards& hazards) {
   std::vector<runtime::RootMoves> moves = runtime::find_moves_between(objects);
+  std::set<std::string> shown;  // directories
   for (size_t i = 0; i < moves.size(); ++i) {
     hazards[i].append_range(moves[i].hazards);
     RootPreview& root = preview.roots[i];
-    if (moves[i].lacks_condition)
-      root.review.moves +=
-          "Some objects seem to move to this root. No `import` is proposed, since it would give them to every "
-          "environment. "
-          "Add a variable that tells those apart to its `roots` block, as in `variables = { env = environment }`.\n";
+    root.review.moves += moves[i].obstacle;
     if (moves[i].blocks.empty()) continue;
-    if (!root.environment.empty() && moves[i].blocks.contains("import {"))
-      moves[i].blocks.insert(
-          0, runtime::visible_line(fmt::format("# These imports are for {} alone. Once they are applied, delete them, "
-                                               "and generate those of the next environment.",
-                                               root.environment)) +
-                 '\n');
     root.proposed += (root.proposed.empty() ? "" : "\n") + moves[i].blocks.substr(0, moves[i].blocks.size() - 1);
+    if (!shown.insert(root.directory).second) continue;
     root.review.moves +=
         "Some objects seem to move between roots. If they are the same, add these blocks, which "
         "`-generate-moves-out=FILE` writes to each root:\n\n" +

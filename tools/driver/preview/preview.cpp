@@ -203,6 +203,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     if (!is_early_) {
       objects_ =
           runtime::list_root_objects({plan, run->context(), *options, run->providers(), {}, run->diags}, root_.label());
+      objects_.directory = root_.directory;
       objects_.destroys = published_destroys(plan);
       objects_.condition = condition_of_environment(run->host().environment.absolute_directory(), plan);
       for (const runtime::PlannedRoot* other : earlier_) objects_.earlier.push_back(other->name);

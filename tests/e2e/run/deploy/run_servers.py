@@ -80,6 +80,44 @@ class WithVault(Roots):
         self.start_move("workspace = environment")
         self.assert_moves_each_environment()
 
+    def test_one_file_moves_all_environments(self):
+        self.start_move("workspace = environment")
+        offered(self.says("plan -generate-moves-out=moves.tf ./...", "are for dev, prod.", code=1),
+                "import { for_each = (")
+        self.pravoc("fmt", "-check", "new/moves.tf", "old/moves.tf")
+        shutil.copytree(self.path / "new", self.home / "peer", ignore=shutil.ignore_patterns(".terraform"))
+        for command in "init", "workspace select prod", "plan -no-color -var=stage=x-prod":
+            said = self.terraform(*command.split(), cwd=self.home / "peer").stdout
+        self.assertIn("1 to import, 0 to add", said)
+        self.says("apply -auto-approve -environment=prod new", "1 imported, 0 added")
+        self.apply("-strict", "./...")
+        self.says("plan ./...", "4 unchanged")
+
+    def test_nothing_is_proposed_while_a_generated_value_moves_along(self):
+        self.environment["PRAVO_OWN_PROVIDERS"] = "random"
+        text = block('resource "random_id" "suffix"', "byte_length = 4") + POLICY.replace(
+            "narrow", "${random_id.suffix.hex}")
+        self.write({"old/main.tf": text, "new/main.tf": ""})
+        self.start("old", "new")
+        self.apply("./...")
+        self.write({"old/main.tf": "", "new/main.tf": text.replace("suffix", "renamed")})
+        command = "plan -generate-moves-out=moves.tf ./..."
+        self.says(command, "brings back the value of `random_id.suffix`", "no file was written", code=1)
+        self.says(command + " -allow-destroy=random_id.suffix", "has the proposed moves", code=1)
+
+    def test_an_import_would_overwrite_a_write_only_value(self):
+        secret = block('resource "vault_kv_secret_v2" "a"', 'mount = "secret"', 'name = "a"',
+                       "data_json_wo = jsonencode({ key = 1 })", "data_json_wo_version = 1")
+        self.write({"old/main.tf": secret, "new/main.tf": ""})
+        self.start("old", "new")
+        self.apply("./...")
+        self.write({"old/main.tf": "", "new/main.tf": secret})
+        self.says("plan -generate-moves-out=moves.tf ./...", "overwrite the write-only value", "no file was", code=1)
+        self.write({"old/main.tf": block("removed", "from = vault_kv_secret_v2.a", "lifecycle { destroy = false }"),
+                    "new/main.tf": secret + block("import", "to = vault_kv_secret_v2.a", 'id = "secret/data/a"')})
+        self.says("plan ./...", "and overwrites its `data_json_wo` [import-missing]", code=1)
+        self.pravoc("plan", "-allow-destroy=vault_kv_secret_v2.a", "./...")
+
     def test_no_import_is_written_for_all_environments(self):
         self.start_move('variables = { shared = "dev" }')
         self.says("plan -environment=dev -generate-moves-out=moves.tf ./...", "to every environment",

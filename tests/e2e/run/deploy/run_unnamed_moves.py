@@ -45,9 +45,8 @@ class UnnamedMoves(Roots):
         access = block('resource "aws_iam_access_key" "ci"', 'user = "ci"', "%s")
         self.start(key("a") + key("b") + user + access % "depends_on = [aws_iam_user.ci]")
         self.write({"old/main.tf": user, "new/main.tf": key("one") + key("two") + access % ""})
-        self.assertNotIn("import {", self.says("plan ./...", "give it to the other one as an output", *(
-            f"error: this plan destroys `aws_{name}`" for name in ("kms_key.a", "kms_key.b", "iam_access_key.ci")),
-            code=1))
+        errors = [f"error: this plan destroys `aws_{name}`" for name in ("kms_key.a", "kms_key.b", "iam_access_key.ci")]
+        self.assertNotIn("import {", self.says("plan ./...", "as an output", "one of `aws_kms_key.", *errors, code=1))
         known = self.json("show", "-json", cwd="old")["values"]["root_module"]["resources"][0]["values"]
         self.write({"old/main.tf": key("a") + key("b") + user + block(
             "removed", "from = aws_iam_access_key.ci", "lifecycle { destroy = false }"),
