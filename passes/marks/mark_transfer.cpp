@@ -4,6 +4,7 @@
 
 #include "ir/program/null_comparison.h"
 #include "ir/program/walk.h"
+#include "passes/analysis/resource_schemas.h"
 #include "passes/marks/mark_reach.h"
 
 namespace pravo::passes {
@@ -11,6 +12,19 @@ namespace pravo::passes {
 namespace {
 
 const Type kDynamic;
+
+// The resource of which `id` is one instance, or null.
+const ResourceInfo* resource_of_instance(const ModuleBody& body, InstId id) {
+  const OpKind kind = body.inst(id).kind;
+  if (kind == OpKind::At) return resource_of(body, body.operand(id, 0));
+  if (kind != OpKind::Index && kind != OpKind::Each) return resource_of(body, id);
+  const InstId selector = kind == OpKind::Each ? body.operand(id, 0) : id;
+  if (body.inst(selector).operand_count == 0 || body.inst(selector).kind == OpKind::Splat) return nullptr;
+  const InstId all = body.operand(selector, 0);
+  if (body.inst(all).kind != OpKind::Collect) return nullptr;
+  const InstId domain = body.inst(body.operand(all, 0)).domain;
+  return domain.valid() && !is_enabled_switch(body, domain) ? resource_of(body, body.operand(all, 0)) : nullptr;
+}
 
 // Whether a type shows that it holds sets.
 bool has_set(const Type& type) {
@@ -259,6 +273,12 @@ bool BodyMarks::is_sequence(InstId id) const {
     } else if (inst.kind == OpKind::Collect) {
       InstId domain = body_.inst(body_.operand(at, 0)).domain;
       if (!domain.valid() || body_.inst(domain).kind != OpKind::ExpandCount) return false;
+    } else if (inst.kind == OpKind::Attr) {
+      // The schema index gives the marks of nested blocks, but the program was lowered without their types.
+      const ResourceInfo* resource = resource_of_instance(body_, body_.operand(at, 0));
+      const SchemaBlock* schema = resource == nullptr ? nullptr : find_schema(program_, *resource, schemas_);
+      const SchemaNestedBlock* block = schema == nullptr ? nullptr : schema->block(program_.text(NameId(inst.payload)));
+      if (block == nullptr || (block->nesting != NestingMode::List && block->nesting != NestingMode::Set)) return false;
     } else if (inst.kind == OpKind::Call) {
       std::optional<FunctionId> function = find_function(program_.text(NameId(inst.payload)));
       if (!function) return false;

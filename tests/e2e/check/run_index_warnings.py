@@ -13,6 +13,7 @@ INDEXED = re.search(r'"aws", "([\d.]+)"', (peers.SOURCE / "ir/schema/index/aws.d
 MAJOR = int(INDEXED.split(".")[0])
 BOOT = block('variable "boot"', type="string", ephemeral="true")
 KEY = block('resource "aws_iam_access_key" "ci"', user='"ci"')
+JOB = 'resource "aws_glue_job" "b" {\n  %s\n  source_control_details { auth_token = "a" }\n}\n'
 SECRET = "aws_iam_access_key.ci.secret"
 IDS = {"misspelt-type", "misspelt-argument", "unknown-write-only", "likely-sensitive-output", "assumed-write-only"}
 
@@ -179,6 +180,10 @@ def outputs(parent):
          block('output "o"', value="data.aws_ecr_authorization_token.t.password"), reported),
         ('resource "aws_mq_broker" "b" {\n  user { password = "a" }\n}\n' +
          block('output "o"', value="aws_mq_broker.b.user"), reported),
+        *((JOB % repeats + block('output "o"', value=value % f"source_control_details[*].{name}"), wanted)
+          for name, wanted in (("owner", []), ("auth_token", reported))
+          for repeats, value in (("", "aws_glue_job.b.%s"), ("count = 1", "aws_glue_job.b[0].%s"),
+                                 ('for_each = toset(["a"])', "[for b in aws_glue_job.b : one(b.%s)]"))),
         ({"main.tf": call("./m"), "m/main.tf": KEY + block('output "key"', value=SECRET)}, []),
         (KEY + block('output "o"', value="aws_iam_access_key.ci.id"), []),
         (KEY + block('output "o"', value=f"nonsensitive({SECRET})"), []),
