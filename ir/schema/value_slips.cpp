@@ -65,18 +65,20 @@ bool is_respelling(std::string_view written, std::string_view member) {
 }
 
 bool is_slip_of_value(std::string_view written, std::string_view member) {
-  if (written.size() > member.size() + 1 || member.size() > written.size() + 1 || member.size() < 3) return false;
+  if (written.size() > member.size() + 1 || member.size() > written.size() + 1 || member.size() < 2) return false;
   const std::string one = llvm::StringRef(written).lower();
   const std::string other = llvm::StringRef(member).lower();
   const std::string_view longer = one.size() > other.size() ? one : other;
   const std::string_view shorter = one.size() > other.size() ? other : one;
   const auto at = static_cast<size_t>(std::ranges::mismatch(shorter, longer).in1 - shorter.begin());
   if (at == longer.size()) return false;
+  // Any other two letters may be another code, such as that of a country.
+  if (member.size() == 2 && one.size() <= 2) return false;
   if (longer.size() > shorter.size())
     return longer.substr(at + 1) == shorter.substr(at) && is_slip_of_length(longer, at, member);
-  if (!llvm::isAlpha(one[at]) || !llvm::isAlpha(other[at])) return false;
   if (longer.substr(at + 1) == shorter.substr(at + 1))
-    return word_of_value(member, at).size() > kLongestValueAbbreviation;
+    return llvm::isAlpha(one[at]) && word_of_value(member, at).size() > kLongestValueAbbreviation;
+  if (!llvm::isAlpha(one[at]) && !llvm::isAlpha(other[at])) return false;
   return one[at] == other[at + 1] && one[at + 1] == other[at] && longer.substr(at + 2) == shorter.substr(at + 2);
 }
 

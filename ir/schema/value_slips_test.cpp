@@ -17,6 +17,8 @@ TEST_CASE("a swapped, doubled, missing, added or changed letter is a slip of a v
                                      {"Standard_LRSS", "Standard_LRS"},
                                      {"Standrd", "Standard"},
                                      {"Ht", "Hot"},
+                                     {"ORR", "OR"},
+                                     {"IN6T4", "INT64"},
                                      {"PAY_PER_REQUESTS", "PAY_PER_REQUEST"},
                                      {"pyton3.13", "python3.13"},
                                      {"Premiun", "Premium"}}) {
@@ -29,6 +31,8 @@ TEST_CASE("what providers add beside a member is no slip of it") {
   for (const auto& pair : ValuePairs{{"python3.14", "python3.13"},
                                      {"nodejs24.x", "nodejs22.x"},
                                      {"gp4", "gp3"},
+                                     {"RO", "OR"},
+                                     {"python3.31", "python3.13"},
                                      {"ml.m7i.large", "ml.m7g.large"},
                                      {"ml.g6e.large", "ml.g6.large"},
                                      {"ml.m5.xlarge", "ml.m5.large"},

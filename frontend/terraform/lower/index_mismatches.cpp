@@ -9,6 +9,7 @@
 #include "frontend/terraform/load/schema.h"
 #include "frontend/terraform/lower/scope.h"
 #include "ir/base/slips.h"
+#include "ir/schema/value_slips.h"
 #include "ir/value/convert.h"
 
 namespace pravo::lower {
@@ -135,6 +136,13 @@ class IndexComparison {
     found_.push_back({MismatchSubject::Use, range, std::move(what)});
   }
 
+  // For the last mismatch, such as "True" or "ture".
+  void guess_boolean(std::string_view written) {
+    found_.back().name = written;
+    for (const std::string_view word : {"true", "false"})
+      if (is_respelling(written, word) || is_slip_of_value(written, word)) found_.back().meant = word;
+  }
+
   void compare_value(const ModuleBody& body, InstId id, SourceRange range, const IndexedMember& member) {
     const Inst& inst = body.inst(id);
     const Value value = inst.kind == OpKind::Const
@@ -146,6 +154,7 @@ class IndexComparison {
       add_misuse(range, fmt::format("computes `{}`, which cannot be set", member.name));
     } else if (const std::optional<Type> type = member.plain_type(); type && !convert(value, *type).ok()) {
       add_misuse(range, fmt::format("needs the type `{}` for `{}`", type->to_string(), member.name));
+      if (*type == Type::boolean() && value.kind() == ValueKind::String) guess_boolean(body.constant(id).as_string());
     }
   }
 

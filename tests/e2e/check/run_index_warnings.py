@@ -163,6 +163,12 @@ def write_only(parent):
     expect_equal("its remedy is not doubted", [row for row in work.findings() if row[0] in IDS], [])
 
 
+def quoted_booleans(parent):
+    for text, wanted in ("ture", ["true"]), ("False", ["false"]), ("yes", []), ("true", []):
+        report = Repository(parent, instance(f'monitoring = "{text}"')).report()["diagnostics"]
+        expect_equal(text, [d["fixes"][0]["replacement"] for d in report if d["class"] == "mistake"], wanted)
+
+
 def outputs(parent):
     reported = ["likely-sensitive-output sensitive = true"]
     for files, wanted in [
@@ -212,7 +218,8 @@ def exit_codes_and_fixes(parent):
 
 
 def body(parent):
-    for test in names, releases, mismatches, providers, other_releases, write_only, outputs, exit_codes_and_fixes:
+    for test in (names, releases, mismatches, providers, other_releases, write_only, quoted_booleans, outputs,
+                 exit_codes_and_fixes):
         test(parent)
 
 
