@@ -12,6 +12,7 @@
 #include "ir/base/path.h"
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/guards.h"
+#include "ir/diagnostics/preflight.h"
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
@@ -81,6 +82,13 @@ std::vector<runtime::Hazard> published_destroys(const runtime::Plan& plan) {
     for (std::string* text : {&hazard.address, &hazard.confirmations.front()})
       *text = runtime::without_keys(*text, plan.review.redactions.keys);
   return out;
+}
+
+// Such a plan is whole. A root that reads it may be the one whose objects have those names, and are to move here.
+bool has_only_taken_names(const Diagnostics& diags) {
+  return diags.has_errors() && std::ranges::all_of(diags.all(), [](const Diagnostic& d) {
+           return d.severity != Severity::Error || d.kind == diag::AlreadyExists.kind;
+         });
 }
 
 void add_sorted(std::vector<std::string>& list, const std::string& text) {
@@ -214,7 +222,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       // What a policy or `prevent_destroy` refuses is among these.
       plan.errored = true;
       if (!is_early_) out_.review = review_plan({plan, runtime::View::Review}, run->schemas());
-      if (!plan.review.is_refused()) return std::nullopt;
+      if (!plan.review.is_refused() && !has_only_taken_names(run->diags)) return std::nullopt;
       // A refused plan is whole, and the plans of its readers show what else a confirmation would lose.
       out_.counts = runtime::count_changes(plan);
       return result_for_readers(*run, plan);

@@ -42,6 +42,15 @@ class WithVault(Roots):
         self.says("apply -strict -auto-approve ./...", "1 imported", "1 forgotten")
         self.assertIsNotNone(server.call("GET", "ledger/mark"))
 
+    def test_the_old_root_reads_what_has_moved(self):
+        self.start("old", "new")
+        self.write({"old/main.tf": MOUNT + data("user", "input = vault_mount.a.path"), "new/main.tf": ""})
+        self.apply("./...")
+        self.write({"old/main.tf": reads("new") + data("user", "input = local.up"),
+                    "new/main.tf": MOUNT + output("vault_mount.a.path")})
+        self.says("plan -generate-moves-out=moves.tf ./...", "[already-exists]", "`old/moves.tf` has", code=1)
+        self.says("apply -strict -auto-approve ./...", "1 imported", "0 changed, 0 destroyed, 1 forgotten")
+
     def test_a_create_must_not_take_over_what_another_root_destroys(self):
         self.start("old", "new")
         self.write({"old/main.tf": POLICY, "new/main.tf": ""})
