@@ -4,7 +4,7 @@ if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "build type" FORCE)
 endif()
 
-project(pravo VERSION 0.6.0 LANGUAGES CXX)
+project(pravo VERSION 0.7.0 LANGUAGES CXX)
 
 option(PRAVO_WERROR "treat warnings in our own code as errors" OFF)
 option(PRAVO_SANITIZE "build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)

@@ -3,7 +3,7 @@ description: Installs a release of pravoc on a Linux runner, after verifying its
 
 inputs:
   version:
-    description: The release of the action's repository, such as 0.6.0. The default is the version of the action.
+    description: The release of the action's repository, such as 0.7.0. The default is the version of the action.
   from:
     description: The URL or directory of the release files, instead of a version. The default is PRAVO_RELEASE_URL.
   sha256:

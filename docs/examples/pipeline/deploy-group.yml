@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: OWNER/pravo@v0.6.0
+      - uses: OWNER/pravo@v0.7.0
       # Log in to your cloud here, with a role for this environment and group that can only read.
       - id: plan
         env:
@@ -97,7 +97,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: OWNER/pravo@v0.6.0
+      - uses: OWNER/pravo@v0.7.0
       - uses: actions/download-artifact@v4
         with:
           name: changes-${{ github.sha }}-${{ needs.plan.outputs.digest }}

@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: OWNER/pravo@v0.6.0
+      - uses: OWNER/pravo@v0.7.0
       # Log in to your cloud here, with the role of the pull request's preview, which can only read.
       - id: list
         env:

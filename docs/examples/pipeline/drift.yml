@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
-      - uses: OWNER/pravo@v0.6.0
+      - uses: OWNER/pravo@v0.7.0
       # Log in to your cloud here, with a role that can only read.
       - run: pravoc init ./...
       - if: ${{ !cancelled() }}

@@ -14,7 +14,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: OWNER/pravo@v0.6.0
+      - uses: OWNER/pravo@v0.7.0
       - run: pravoc check -format github ./...
       # Log in to your cloud here, with a role that can only read.
       - if: ${{ !cancelled() }}
