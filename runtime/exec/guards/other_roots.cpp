@@ -5,6 +5,7 @@
 #include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/preflight.h"
 #include "runtime/exec/guards/contents.h"
+#include "runtime/exec/guards/import_ids.h"
 #include "runtime/exec/guards/read_objects.h"
 #include "runtime/exec/guards/rename_index.h"
 #include "runtime/exec/guards/stakes.h"
@@ -66,15 +67,13 @@ std::vector<std::string> attributes_where(const ObjectKeys& object, AttributeTes
 void add_import(const FinishedPlan& with, preflight::RuleBook& book, const InstanceChange& change, RootObject& out) {
   const ProviderSchema* schema = with.providers.schema(out.keys.source);
   const preflight::TypeRules& rules = book.of(schema, out.keys.type);
-  // Most VPCs come from a module with this type, which has no identity and is imported by its VPC.
-  const std::string_view attribute = out.keys.type == "aws_default_route_table" ? "vpc_id" : "id";
-  const Value* id = change.before.is_keyed() ? change.before.find(attribute) : nullptr;
   const std::optional<preflight::Claim> claim = preflight::claim_of_existing(rules, change.before);
   if (!change.before_identity.is_null())
     out.import_identity = change.before_identity;
   else if (claim && !claim->lacks_setting)
     out.import_id = preflight::import_id_of(*rules.naming(), {&rules, change.before}, *claim, change.before);
-  if (out.import_identity.is_null() && out.import_id.is_null() && id != nullptr) out.import_id = *id;
+  if (out.import_identity.is_null() && out.import_id.is_null())
+    out.import_id = usual_import_id(out.keys.type, change.before);
   const Value both = Value::tuple({out.import_id, out.import_identity});
   bool is_hidden = any(both.deep_marks());
   both.walk([&](std::span<const PathStep>, const Value& part) {

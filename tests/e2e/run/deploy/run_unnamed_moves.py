@@ -54,6 +54,24 @@ class UnnamedMoves(Roots):
         self.assertNotIn(known["secret"], self.says("plan ./...", "without its `secret` [import-missing]", code=1))
         self.says("plan -allow-destroy=aws_iam_access_key.ci ./...", "Imports: 1. To forget: 1.")
 
+    def test_types_whose_import_takes_more_than_the_id(self):
+        def rule(name, *arguments):
+            return block(f'resource "aws_security_group_rule" "{name}"', "security_group_id = aws_security_group.a.id",
+                         *arguments)
+        web = 'type = "ingress"', 'protocol = "tcp"', "from_port = 80", "to_port = 80"
+        text = "".join([
+            block('resource "aws_security_group" "a"', 'name = "a"'),
+            block('resource "aws_security_group" "b"', 'name = "b"'),
+            rule("ranges", *web, 'cidr_blocks = ["10.0.0.0/16", "10.1.0.0/16"]'),
+            rule("group", *web, "source_security_group_id = aws_security_group.b.id"),
+            rule("own", 'type = "egress"', 'protocol = "-1"', "from_port = 0", "to_port = 0", "self = true")])
+        hidden = rule("hidden", *web, 'cidr_blocks = [sensitive("10.77.0.0/16")]')
+        self.start(text + hidden)
+        self.write({"old/main.tf": "", "new/main.tf": text + hidden})
+        said = self.says("plan -generate-moves-out=moves.tf ./...", "has the proposed moves")
+        self.assertNotIn("10.77.", said + self.read("new/moves.tf"))
+        self.says("plan ./...", "Imports: 5. To forget: 5.")
+
     def test_a_network_and_a_key(self):
         before = self.start(network("main") + key("main"))
 
