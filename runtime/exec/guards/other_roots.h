@@ -2,7 +2,6 @@
 // the programs and providers of hundreds of roots, so it keeps only what identifies their objects.
 #pragma once
 
-#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -34,6 +33,13 @@ struct RootObject {
   std::vector<std::string> write_only{};  // the arguments that its change sends
 };
 
+// What tells one environment of a root from the others, in its own language.
+struct EnvironmentSelector {
+  std::string expression;  // such as `terraform.workspace` or `var.stage`; empty if none is known
+  std::string value;       // in this environment
+  bool is_alone = false;   // the root declares no other
+};
+
 struct RootObjects {
   std::string label;
   std::string environment;
@@ -41,8 +47,7 @@ struct RootObjects {
   std::vector<RootObject> objects{};
   std::vector<Hazard> destroys{};      // from hazards_of_destroys()
   std::vector<std::string> earlier{};  // the labels of the roots that are applied before it
-  // An expression that holds in this environment alone. Empty if the root has no other, and nothing if none is known.
-  std::optional<std::string> condition{};
+  EnvironmentSelector selector{};
   std::string directory{};
 };
 

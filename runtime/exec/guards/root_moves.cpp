@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
+#include <ranges>
 
 #include <fmt/ranges.h>
 
 #include "ir/diagnostics/guards.h"
 #include "ir/program/language_traits.h"
-#include "runtime/exec/guards/move_search.h"
+#include "ir/value/quoted.h"
 #include "runtime/preflight/findings.h"
 #include "runtime/support/visible.h"
 
@@ -61,7 +61,7 @@ class MoveObstacles {
       if (roots.emplace(old.root, create.root).second) add_generated(*old.root, *create.root);
       if (!old.object->can_be_imported) add(old, create, "no import brings back the value of");
       if (!create.object->write_only.empty()) add(old, create, "an import would overwrite the write-only value of");
-      if (!create.root->condition) texts_[directories_of(old, create)] = kNoCondition;
+      if (create.root->selector.expression.empty()) texts_[directories_of(old, create)] = kNoCondition;
     }
     for (const auto& [old, creates] : matches.lookalikes) add(old, creates.front(), "several objects look like");
   }
@@ -117,27 +117,46 @@ class MoveFile {
             : fmt::format("# Before the apply, run: pravoc state rm {}\n\n", visible_line(shell_word(old.address))));
   }
 
+  void add_waiting(const EnvironmentSelector& selector, const std::set<std::string>& values) {
+    for (const std::string& value : values) waiting_[selector.expression].insert(hcl_string(value));
+  }
+
   std::string text() const {
-    std::string out = fmt::format("{}", fmt::join(removals_, ""));
+    std::string out = waiting_source() + fmt::format("{}", fmt::join(removals_, ""));
     if (!environments_.empty())
-      out +=
-          visible_line(fmt::format("# These imports are for {}. Any other environment that has the objects needs its "
-                                   "own, before it applies this root.",
-                                   fmt::join(environments_, ", "))) +
-          '\n';
+      out += visible_line(fmt::format("# These imports are for {}.", fmt::join(environments_, ", "))) + '\n';
     for (const auto& [address, moves] : imports_) out += import_source(address, moves) + "\n\n";
     return out;
   }
 
  private:
+  // Without imports the new root would create the objects again, and the old one would forget their ids. A
+  // precondition stops the plan of either root alone, also in Terraform. A state stores no output that is null.
+  std::string waiting_source() const {
+    std::string checks;
+    for (const auto& [expression, values] : waiting_)
+      checks += fmt::format(R"(
+  precondition {{
+    condition     = !contains([{}], {})
+    error_message = <<-TEXT
+      Objects move between two roots, and this environment has no imports for them yet.
+      Take it off this list in both roots, plan both with pravoc, and add the ids that it proposes.
+    TEXT
+  }}
+)",
+                            fmt::join(values, ", "), expression);
+    return checks.empty() ? "" : "output \"move_is_prepared\" {\n  value = null\n" + checks + "}\n\n";
+  }
+
   // An id is that of one environment, so the others must pass over it. Terraform allows one block for an address.
-  static std::string import_source(const InstanceAddress& address, const std::vector<RootMove>& moves) {
+  std::string import_source(const InstanceAddress& address, const std::vector<RootMove>& moves) const {
     const RootObject& first = *moves.front().first.object;
-    if (moves.front().second.root->condition == "")
+    if (moves.front().second.root->selector.is_alone && waiting_.empty())
       return preflight::import_block(address, first.import_id, first.import_identity);
     std::string ids;
     for (const auto& [old, create] : moves)
-      ids += fmt::format("    {} ? [{}] :\n", create.root->condition.value_or(""),
+      ids += fmt::format("    {} == {} ? [{}] :\n", create.root->selector.expression,
+                         hcl_string(create.root->selector.value),
                          preflight::import_key_text(old.object->import_id, old.object->import_identity));
     return fmt::format("import {{\n  for_each = (\n{}    []\n  )\n\n  {} = {}\n  {} = each.value\n}}", ids,
                        first.import_identity.is_null() ? "to" : "to      ", escape_controls(address.to_string()),
@@ -147,11 +166,12 @@ class MoveFile {
   std::map<InstanceAddress, std::vector<RootMove>> imports_;
   std::set<std::string> removals_;
   std::set<std::string> environments_;
+  std::map<std::string, std::set<std::string>> waiting_;  // quoted values, by expression
 };
 
 }  // namespace
 
-std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots) {
+std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots, FindWaiting find_waiting) {
   std::vector<RootMoves> out(roots.size());
   const auto of = [&](const ObjectOfRoot& one) -> RootMoves& {
     return out[static_cast<size_t>(one.root - roots.data())];
@@ -159,6 +179,7 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots) {
   const MatchedObjects matches = match_objects(roots);
   const MoveObstacles obstacles(matches);
   std::map<std::string_view, MoveFile> files;
+  std::map<DirectoryPair, std::vector<RootMove>> written;
   for (const RootMove& move : matches.moves) {
     const RootObject& old = *move.first.object;
     report_move(move.first, {&move.second, 1}, of(move.first).hazards);
@@ -172,6 +193,13 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots) {
     }
     files[move.second.root->directory].add_import(move);
     if (old.use == RootObject::Use::Destroy) files[move.first.root->directory].add_removal(old);
+    written[directories_of(move.first, move.second)].push_back(move);
+  }
+  for (const std::vector<RootMove>& moves : std::views::values(written)) {
+    const WaitingEnvironments waiting = find_waiting(moves);
+    const auto& [old, create] = moves.front();
+    files[old.root->directory].add_waiting(old.root->selector, waiting.in_old);
+    files[create.root->directory].add_waiting(create.root->selector, waiting.in_new);
   }
   for (const auto& [old, creates] : matches.lookalikes) report_move(old, creates, of(old).hazards);
   for (size_t i = 0; i < roots.size(); ++i)

@@ -20,16 +20,7 @@ namespace {
 
 constexpr std::string_view kUnreadable = "its state cannot be read here";
 
-// Nothing if its state cannot be read here.
-std::optional<bool> has_objects(const Environment& root) {
-  std::optional<runtime::StateBackend> backend = open_for_reading(root, {});
-  Diagnostics ignored;
-  const auto state = backend ? runtime::StateManager(std::move(*backend)).read(ignored) : std::nullopt;
-  if (!state) return std::nullopt;
-  return std::ranges::any_of(state->address_order(), [](const runtime::StateResource* resource) {
-    return resource->address.mode == ResourceMode::Managed && !resource->instances.empty();
-  });
-}
+bool is_managed_resource(const ResourceAddress& address) { return address.mode == ResourceMode::Managed; }
 
 runtime::Hazard hazard_of_reader(const std::string& label, std::string_view doubt = {}) {
   Diagnostics found;
@@ -75,7 +66,8 @@ std::vector<runtime::Hazard> DeployedReaders::hazards_of(const std::string& labe
   const auto add = [&](const std::string& directory, const std::string& environment) {
     const std::string reader = with_environment(directory, environment);
     const std::optional<bool> is_deployed =
-        destroyed.contains(reader) ? false : has_objects(in_root(process_, directory, environment));
+        destroyed.contains(reader) ? false
+                                   : has_objects(in_root(process_, directory, environment), is_managed_resource);
     if (is_deployed != false) out.push_back(hazard_of_reader(reader, is_deployed ? "" : kUnreadable));
   };
   for (const affected::AffectedRoot& root : roots_) {

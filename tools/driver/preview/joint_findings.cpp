@@ -1,15 +1,16 @@
 #include "tools/driver/preview/joint_findings.h"
 
+#include <functional>
+
 #include <fmt/format.h>
 
 #include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/repository.h"
-#include "ir/value/quoted.h"
 #include "runtime/exec/guards/root_moves.h"
 #include "runtime/show/losses.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/preview/deployed_readers.h"
+#include "tools/driver/preview/moving_environments.h"
 
 namespace pravo::driver {
 
@@ -43,8 +44,10 @@ Hazards hazards_of_destroy(const affected::RootQuery& query, const Preview& prev
   return out;
 }
 
-void add_moves(std::span<const runtime::RootObjects> objects, Preview& preview, Hazards& hazards) {
-  std::vector<runtime::RootMoves> moves = runtime::find_moves_between(objects);
+void add_moves(std::span<const runtime::RootObjects> objects, const Environment& process, Preview& preview,
+               Hazards& hazards) {
+  std::vector<runtime::RootMoves> moves =
+      runtime::find_moves_between(objects, std::bind_back(find_waiting_environments, std::cref(process)));
   std::set<std::string> shown;  // directories
   for (size_t i = 0; i < moves.size(); ++i) {
     hazards[i].append_range(moves[i].hazards);
@@ -81,31 +84,6 @@ void add_root_findings(RootPreview& root, const std::vector<runtime::PlanFinding
     if (finding.severity == Severity::Error) root.errors.push_back(runtime::visible_line(finding.text()));
 }
 
-std::optional<std::string> condition_of_environment(const std::string& directory, const runtime::Plan& plan) {
-  const auto root = description_of(directory, plan.environment);
-  const RootEnvironment* own = find_environment(*root, plan.environment);
-  std::vector<RootEnvironment> others = root->choices_for(plan.environment);
-  others.append_range(root->samples);
-  std::erase_if(others, [&](const RootEnvironment& other) { return other.name == plan.environment; });
-  if (others.empty() && root->patterns.empty() && plan.workspace == "default") return "";
-  if (plan.workspace != "default" && !std::ranges::contains(others, plan.workspace, &RootEnvironment::workspace))
-    return "terraform.workspace == " + hcl_string(plan.workspace);
-  for (const runtime::PlanVariable& variable : plan.variables) {
-    if (own == nullptr || others.empty() || variable.value.kind() != ValueKind::String ||
-        any(variable.value.deep_marks()))
-      continue;
-    const std::string start = variable.name + '=';
-    const std::string assignment = start + std::string(variable.value.as_string());
-    const auto differs = [&](const RootEnvironment& other) {
-      return std::ranges::any_of(other.variables,
-                                 [&](const std::string& one) { return one.starts_with(start) && one != assignment; });
-    };
-    if (std::ranges::contains(own->variables, assignment) && std::ranges::all_of(others, differs))
-      return fmt::format("var.{} == {}", variable.name, hcl_string(variable.value.as_string()));
-  }
-  return std::nullopt;
-}
-
 void add_changing_lookup(RootPreview& root, const std::string& other) {
   root.lookups.push_back(other);
   root.unresolved.push_back(
@@ -119,7 +97,7 @@ void judge_together(const affected::RootQuery& query, std::span<const runtime::R
                                     : runtime::find_hazards_between(objects);
   if (!preview.destroy) {
     add_outdated_roots(query, preview, objects, hazards);
-    add_moves(objects, preview, hazards);
+    add_moves(objects, runs.host().environment, preview, hazards);
     add_late_lookups(preview);
   }
   for (size_t i = 0; i < hazards.size(); ++i) {

@@ -16,7 +16,4 @@ void add_changing_lookup(RootPreview& root, const std::string& other);
 void judge_together(const affected::RootQuery& query, std::span<const runtime::RootObjects> objects, RootRuns& runs,
                     Preview& preview);
 
-// For RootObjects::condition. Only what `pravoc.hcl` declares proves that the other environments differ.
-std::optional<std::string> condition_of_environment(const std::string& directory, const runtime::Plan& plan);
-
 }  // namespace pravo::driver

@@ -9,6 +9,13 @@
 
 namespace pravo::driver {
 
+std::optional<std::vector<std::string>> workspaces_of(const Environment& root) {
+  Diagnostics ignored;
+  const std::unique_ptr<Compilation> compilation = load_for_state(root, ignored);
+  const std::optional<StatePlace> place = compilation ? find_backend(*compilation, ignored, true) : std::nullopt;
+  return place ? list_workspaces(*place, ignored) : std::nullopt;
+}
+
 std::optional<std::vector<std::string>> environments_like(const RootEnvironment& sample, const std::string& directory,
                                                           const Environment& process) {
   const auto has_other_backend = [&](const RootEnvironment& other) {
@@ -18,10 +25,7 @@ std::optional<std::vector<std::string>> environments_like(const RootEnvironment&
   if (!sample.workspace.contains(sample.name) ||
       std::ranges::any_of(description_of(directory)->samples, has_other_backend))
     return std::nullopt;
-  Diagnostics ignored;
-  const std::unique_ptr<Compilation> compilation = load_for_state(in_root(process, directory, sample.name), ignored);
-  const std::optional<StatePlace> place = compilation ? find_backend(*compilation, ignored, true) : std::nullopt;
-  const std::optional<std::vector<std::string>> workspaces = place ? list_workspaces(*place, ignored) : std::nullopt;
+  const std::optional<std::vector<std::string>> workspaces = workspaces_of(in_root(process, directory, sample.name));
   if (!workspaces) return std::nullopt;
   // The workspace may be `app-${environment}`.
   const auto [start, end] = llvm::StringRef(sample.workspace).split(sample.name);

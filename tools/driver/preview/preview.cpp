@@ -24,6 +24,7 @@
 #include "tools/driver/preview/base_protection.h"
 #include "tools/driver/preview/harmless_destroys.h"
 #include "tools/driver/preview/joint_findings.h"
+#include "tools/driver/preview/moving_environments.h"
 #include "tools/driver/preview/plan_files.h"
 #include "tools/driver/preview/root_queue.h"
 #include "tools/driver/preview/unit_run.h"
@@ -213,7 +214,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
           runtime::list_root_objects({plan, run->context(), *options, run->providers(), {}, run->diags}, root_.label());
       objects_.directory = root_.directory;
       objects_.destroys = published_destroys(plan);
-      objects_.condition = condition_of_environment(run->host().environment.absolute_directory(), plan);
+      objects_.selector = selector_of_environment(run->host().environment.absolute_directory(), plan);
       for (const runtime::PlannedRoot* other : earlier_) objects_.earlier.push_back(other->name);
       if (!request.generate_moves.empty()) out_.proposed = likely_moves_source(*run, plan);
       if (!request.plans_out.empty() && !write_plan_json(*run, plan, root_, request.plans_out)) return std::nullopt;

@@ -86,6 +86,17 @@ std::optional<runtime::StateBackend> open_for_reading(const Environment& environ
   return open_state(*place, likely_workspace(*compilation), {}, StateAccess::Read, ignored);
 }
 
+std::optional<bool> has_objects(const Environment& environment,
+                                const std::function<bool(const ResourceAddress&)>& counts) {
+  std::optional<runtime::StateBackend> backend = open_for_reading(environment, {});
+  Diagnostics ignored;
+  const auto state = backend ? runtime::StateManager(std::move(*backend)).read(ignored) : std::nullopt;
+  if (!state) return std::nullopt;
+  return std::ranges::any_of(state->address_order(), [&](const runtime::StateResource* resource) {
+    return !resource->instances.empty() && counts(resource->address);
+  });
+}
+
 std::optional<runtime::State> read_intended_state(Run& run) {
   std::optional<runtime::State> state = run.read_state();
   const Environment& process = run.host().environment;

@@ -54,6 +54,10 @@ void add_error_lines(const Compilation& compilation, const Diagnostics& publishe
 // The state of the root in the working directory of `environment`. Nothing if it cannot be told.
 std::optional<runtime::StateBackend> open_for_reading(const Environment& environment, const RunSettings& settings);
 
+// Whether that state has an object of a resource that `counts`. Nothing if it cannot be read here.
+std::optional<bool> has_objects(const Environment& environment,
+                                const std::function<bool(const ResourceAddress&)>& counts);
+
 // Nothing after an error, also if nobody has selected a workspace and only other ones than `default` are in use.
 std::optional<runtime::State> read_intended_state(Run& run);
 

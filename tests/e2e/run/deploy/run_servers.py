@@ -2,6 +2,7 @@
 # ctest-labels: terraform
 # ctest-cost: 50
 """With real providers: the plans of several roots are judged together, and no stored fact is lost between runs."""
+import re
 import shutil
 import unittest
 
@@ -13,6 +14,7 @@ from roots import Roots, data, output, reads, runs
 MOUNT = block('resource "vault_mount" "a"', 'path = "ledger"', 'type = "kv"')
 IMPORT = block("import", "to = vault_mount.a", 'id = "ledger"')
 POLICY = block('resource "vault_policy" "a"', 'name = "reader"', 'policy = "# narrow"')
+WAITS = "this environment has no imports"
 
 
 class WithVault(Roots):
@@ -72,14 +74,65 @@ class WithVault(Roots):
         self.apply("./...")
         self.write({"old/main.tf": base, "new/main.tf": base + policy})
 
+    def assert_waits(self, option=""):
+        for root in "old", "new":
+            self.says(f"-chdir={root} apply -auto-approve {option}", WAITS, code=1)
+
     def assert_moves_each_environment(self):
         for name in "dev", "prod":
-            self.says(f"plan -environment={name} -generate-moves-out={name}.tf ./...", "the proposed moves", code=1)
-            self.says(f"apply -auto-approve -environment={name} ./...", "1 imported", "1 forgotten")
+            self.says(f"plan -environment={name} -generate-moves-out=moves.tf ./...", "the proposed moves", code=1)
+            self.pravoc("fmt", "-check", "new/moves.tf", "old/moves.tf")
+            self.says(f"apply -strict -auto-approve -environment={name} ./...", "1 imported", "1 forgotten")
             if name == "dev":
-                self.says("apply -auto-approve -environment=prod ./...", "[import-missing]", code=1)
-            self.remove(f"new/{name}.tf")
+                self.assert_waits("-environment=prod")
+                self.remove("old/moves.tf")
+                self.remove("new/moves.tf")
         self.says("plan ./...", "4 unchanged")
+
+    def test_an_environment_adds_its_own_ids(self):
+        self.start_move("workspace = environment")
+        self.pravoc("plan", "-environment=dev", "-generate-moves-out=moves.tf", "./...", code=1)
+        self.assertIn(WAITS, self.peer_plan("prod", code=1).stderr.replace("\n", " "))
+        self.assertIn("1 to import, 0 to add", self.peer_plan("dev").stdout)
+        self.write({path: self.read(path).replace('["prod"]', "[]") for path in ("old/moves.tf", "new/moves.tf")})
+        said = self.says("apply -auto-approve -environment=prod ./...", "[import-missing]", code=1)
+        line = re.search(r'terraform.workspace == "prod" .*', said)[0]
+        self.write("new/moves.tf", self.read("new/moves.tf").replace("    []\n", f"    {line}\n    []\n"))
+        self.says("apply -strict -auto-approve ./...", "Imports: 2. To forget: 2.", "Deployment complete")
+
+    def test_the_environments_of_a_pattern_wait_if_they_have_the_objects(self):
+        self.start_move("workspace = environment")
+        old, new = self.read("new/main.tf"), self.read("old/main.tf")
+        self.write({"old/main.tf": old, "new/main.tf": new, "pravoc.hcl": block(
+            'roots "*"', 'environments = ["dev", "pr-*"]', "workspace = environment",
+            'backend = { path = "dev.tfstate" }', 'variables = { stage = "x-${environment}" }')})
+        self.apply("-environment=pr-7", "./...")
+        self.write({"old/main.tf": new, "new/main.tf": old})
+        self.pravoc("plan", "-generate-moves-out=moves.tf", "./...", code=1)
+        self.assert_waits("-environment=pr-7")
+        self.says("apply -auto-approve -environment=pr-8 ./...", "1 added")
+
+    def test_workspaces_that_are_not_declared(self):
+        policy = POLICY.replace("reader", "x-${terraform.workspace}")
+        self.write({"old/main.tf": policy, "new/main.tf": ""})
+        self.start("old", "new")
+        for root in "old", "new":
+            self.apply(cwd=root)
+            self.pravoc("workspace", "new", "prod", cwd=root)
+            self.apply(cwd=root)
+        self.environment["TF_WORKSPACE"] = "default"
+        self.write({"old/main.tf": "", "new/main.tf": policy})
+        self.says("plan -generate-moves-out=moves.tf ./...", "has the proposed moves", code=1)
+        self.assertIn('terraform.workspace == "default" ? ["x-default"]', self.read("new/moves.tf"))
+        self.says("apply -auto-approve ./...", "1 imported", "1 forgotten")
+        self.environment["TF_WORKSPACE"] = "prod"
+        self.assert_waits()
+
+    def peer_plan(self, name, **options):
+        copy = shutil.copytree(self.path / "new", self.home / name, ignore=shutil.ignore_patterns(".terraform"))
+        self.terraform("init", cwd=copy)
+        self.terraform("workspace", "select", name, cwd=copy)
+        return self.terraform("plan", "-no-color", f"-var=stage=x-{name}", cwd=copy, **options)
 
     def test_a_variable_keeps_an_import_from_other_environments(self):
         self.start_move('variables = { shared = "dev", stage = "x-${environment}" }')
@@ -94,10 +147,7 @@ class WithVault(Roots):
         offered(self.says("plan -generate-moves-out=moves.tf ./...", "are for dev, prod.", code=1),
                 "import { for_each = (")
         self.pravoc("fmt", "-check", "new/moves.tf", "old/moves.tf")
-        shutil.copytree(self.path / "new", self.home / "peer", ignore=shutil.ignore_patterns(".terraform"))
-        for command in "init", "workspace select prod", "plan -no-color -var=stage=x-prod":
-            said = self.terraform(*command.split(), cwd=self.home / "peer").stdout
-        self.assertIn("1 to import, 0 to add", said)
+        self.assertIn("1 to import, 0 to add", self.peer_plan("prod").stdout)
         self.says("apply -auto-approve -environment=prod new", "1 imported, 0 added")
         self.apply("-strict", "./...")
         self.says("plan ./...", "4 unchanged")
