@@ -121,7 +121,20 @@ class Deadline {
 
 class Pattern {
  public:
-  static Result<std::unique_ptr<Pattern>> compile(const Call& call, int argument, std::string_view text) {
+  // Compiling takes far longer than a usual match, and a loop or a rule repeats its pattern.
+  static Result<std::shared_ptr<Pattern>> compile(const Call& call, int argument, std::string_view text) {
+    constexpr size_t kMostKept = 32;
+    constexpr int kLargestKept = 1000;  // instructions
+    thread_local std::map<std::string, std::shared_ptr<Pattern>, std::less<>> kept;
+    if (const auto found = kept.find(text); found != kept.end()) return found->second;
+    PRAVO_TRY(pattern, compile_anew(call, argument, text));
+    // A secret must not outlive its use.
+    if (call.secret || pattern->regex_->ProgramSize() > kLargestKept) return pattern;
+    if (kept.size() == kMostKept) kept.clear();
+    return kept[std::string(text)] = std::move(pattern);
+  }
+
+  static Result<std::shared_ptr<Pattern>> compile_anew(const Call& call, int argument, std::string_view text) {
     // RE2 takes megabytes for each kilobyte of these before it refuses them.
     if (text.size() > kMaxPattern || nesting(text) > kMaxNesting)
       return call.fault(argument,
@@ -136,7 +149,7 @@ class Pattern {
     if (!translated || !regex->ok())
       return call.fault(argument, "the pattern is not a valid regular expression",
                         translated ? regex->error() : std::string("it uses \\C, or its classes are too large"));
-    return std::make_unique<Pattern>(std::move(regex));
+    return std::make_shared<Pattern>(std::move(regex));
   }
 
   explicit Pattern(std::unique_ptr<re2::RE2> regex)
