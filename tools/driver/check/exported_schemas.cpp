@@ -139,6 +139,7 @@ class ExportedSchemas : public SchemaSource {
   const ProviderSchema* find(std::string_view address) override {
     // Most users have never asked for an export.
     if (!lock_) lock_ = ::access(folder_.c_str(), F_OK) == 0 ? lock_file_of(directory_, environment_) : LockFile();
+    if (lock_->providers.empty()) return nullptr;
     const std::optional<ProviderAddress> parsed = install::parse_provider_address(address);
     const auto locked = parsed ? lock_->providers.find(*parsed) : lock_->providers.end();
     if (locked == lock_->providers.end()) return nullptr;
