@@ -29,6 +29,15 @@ TEST_CASE("the index has the members of nested arguments and of elements") {
         "`gp2`, `gp3` or one of 5 others");
 }
 
+TEST_CASE("each copy of a recursive block has its rules") {
+  for (const char* path : {"rule.statement.byte_match_statement.positional_constraint",
+                           "rule.statement.and_statement.statement.byte_match_statement.positional_constraint"}) {
+    const ValueRule position = aws_value_rule("aws_wafv2_web_acl", path);
+    CHECK(judge_value(position, Value::string("EXACTLY")) == ValueVerdict::Accepted);
+    CHECK(rejects_text(position, "EXATCLY"));
+  }
+}
+
 TEST_CASE("a rule allows for letter case, the empty string and other forms") {
   ValueRule rule{.members = {"5", "Disk", "true"}, .ignores_case = true, .accepts_empty = true};
   for (const char* text : {"DISK", "", "Di\u017Fk"}) CHECK(!rejects_text(rule, text));

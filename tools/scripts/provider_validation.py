@@ -20,7 +20,9 @@ UNKNOWN = msgpack.ExtType(0, b"\0")
 # Of a type with more than LARGE_TYPE arguments, only the outer levels are asked, up to OUTER_ARGUMENTS.
 LARGE_TYPE = 600
 OUTER_ARGUMENTS = 60
-SLOW_TYPES = {"aws_lexv2models_slot", "aws_wafv2_web_acl_rule"}  # up to seconds for each request
+# In these types, blocks with one name and equal members are copies, so the outermost answers for all.
+RECURSIVE_TYPES = {"aws_wafv2_rule_group", "aws_wafv2_web_acl", "aws_wafv2_web_acl_rule"}
+SLOW_TYPES = {"aws_lexv2models_slot"}  # seconds for each request
 # These concern the presence of arguments, and not their values.
 RELATIONS = ("Invalid Attribute Combination\n", "Invalid Block\n", "Missing Attribute Configuration\n",
              "Missing Configuration for Required Attribute\n")
@@ -34,6 +36,7 @@ class Argument(NamedTuple):
     path: tuple[str, ...]
     is_number: bool
     is_collection: bool  # a list or a set, whose one element gets the value
+    original: tuple[str, ...]  # the path of the argument that it is a copy of, or its own
 
 
 class Crashed(Exception):
@@ -86,9 +89,13 @@ class Validation:
         found: list[Argument] = []
         bodies: collections.deque[tuple[tuple[str, ...], dict[str, Any]]] = collections.deque()
         bodies.append(((), self.plugin.schemas.block(KINDS[kind][0], type_name)))
+        first_paths: dict[tuple[str, ...], tuple[str, ...]] = {}
         while bodies:
             path, members = bodies.popleft()
-            if len(found) > LARGE_TYPE:
+            original = path
+            if type_name in RECURSIVE_TYPES:
+                original = first_paths.setdefault((*path[-1:], *members), path)
+            elif len(found) > LARGE_TYPE:
                 depth = max(len(found[OUTER_ARGUMENTS].path), 2)
                 return [argument for argument in found if len(argument.path) < depth]
             for name, member in members.items():
@@ -100,7 +107,8 @@ class Validation:
                 if nesting and nesting != "map":
                     bodies.append(((*path, name), inside))
                 elif element in ("string", "number"):
-                    found.append(Argument(kind, type_name, (*path, name), element == "number", is_collection))
+                    found.append(Argument(kind, type_name, (*path, name), element == "number", is_collection,
+                                          (*original, name)))
         return found
 
     def request(self, argument: Argument, value: Any) -> set[str]:

@@ -21,8 +21,11 @@ def rules(validation: Validation) -> Iterator[tuple[Argument, Rule]]:
     inference = Inference()
     for kind, type_name in validation.types():
         crashing: set[tuple[str, ...]] = set()
+        known: dict[tuple[str, ...], Rule] = {}
         for argument in validation.arguments(kind, type_name):
-            if argument.path[:-1] in crashing:
+            if argument.original in known:
+                yield argument, known[argument.original]
+            if argument.original != argument.path or argument.path[:-1] in crashing:
                 continue
             errors = functools.partial(validation.errors, argument)
             try:
@@ -32,6 +35,7 @@ def rules(validation: Validation) -> Iterator[tuple[Argument, Rule]]:
                 crashing.add(argument.path[:-1])
                 continue
             if rule:
+                known[argument.path] = rule
                 yield argument, rule
 
 
