@@ -2,6 +2,7 @@
 // the programs and providers of hundreds of roots, so it keeps only what identifies their objects.
 #pragma once
 
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -49,6 +50,9 @@ struct RootObjects {
   std::vector<std::string> earlier{};  // the labels of the roots that are applied before it
   EnvironmentSelector selector{};
   std::string directory{};
+  bool is_cut_short = false;  // an error has ended its plan early, so objects may be missing
+  // In a destroy: the types of its `import` blocks that have not been applied.
+  std::set<std::string> awaited_types{};
 };
 
 struct ObjectOfRoot {

@@ -61,7 +61,9 @@ class MoveObstacles {
       if (roots.emplace(old.root, create.root).second) add_generated(*old.root, *create.root);
       if (!old.object->can_be_imported) add(old, create, "no import brings back the value of");
       if (!create.object->write_only.empty()) add(old, create, "an import would overwrite the write-only value of");
-      if (create.root->selector.expression.empty()) texts_[directories_of(old, create)] = kNoCondition;
+      for (const RootObjects* root : {old.root, create.root})
+        if (std::string text = obstacle_in(*root); !text.empty())
+          texts_[directories_of(old, create)] = visible_line(text);
     }
     for (const auto& [old, creates] : matches.lookalikes) add(old, creates.front(), "several objects look like");
   }
@@ -73,9 +75,19 @@ class MoveObstacles {
   }
 
  private:
-  static constexpr std::string_view kNoCondition =
-      "it would give them to every environment. Add a variable that tells those apart to its `roots` block, as in "
-      "`variables = { env = environment }`.";
+  static std::string obstacle_in(const RootObjects& root) {
+    if (root.selector.expression.empty())
+      return fmt::format(
+          "the blocks would apply to every environment of `{}`. Declare those in a `roots` block of `pravoc.hcl`, with "
+          "a variable that tells them apart, as in `variables = {{ env = environment }}`. If there is only one, a "
+          "block "
+          "with its backend settings is enough.",
+          root.directory);
+    return root.is_cut_short
+               ? fmt::format("more may move, and the plan of `{}` has ended early. Correct its errors first.",
+                             root.label)
+               : "";
+  }
 
   // Nothing tells which new value takes the place of a renamed one.
   void add_generated(const RootObjects& from, const RootObjects& to) {
@@ -110,19 +122,26 @@ class MoveFile {
   }
 
   void add_removal(const RootObject& old) {
-    removals_.insert(
-        old.is_undeclared
-            ? fmt::format("removed {{\n  from = {}\n\n  lifecycle {{\n    destroy = false\n  }}\n}}\n\n",
-                          old.object.resource.static_text())
-            : fmt::format("# Before the apply, run: pravoc state rm {}\n\n", visible_line(shell_word(old.address))));
+    if (old.is_undeclared)
+      removals_.insert(removed_source(old.object.resource.static_text()));
+    else
+      instances_.insert(old.object);
   }
 
-  void add_waiting(const EnvironmentSelector& selector, const std::set<std::string>& values) {
-    for (const std::string& value : values) waiting_[selector.expression].insert(hcl_string(value));
+  void add_waiting(const EnvironmentSelector& selector, const std::set<std::string>& values, bool is_complement) {
+    if (values.empty() && !is_complement) return;
+    conditions_.insert(fmt::format("{}contains([{}], {})", is_complement ? "" : "!",
+                                   fmt::join(values | std::views::transform(hcl_string), ", "), selector.expression));
   }
 
   std::string text() const {
     std::string out = waiting_source() + fmt::format("{}", fmt::join(removals_, ""));
+    // A `removed` block takes neither one instance, nor a block that is still declared.
+    for (size_t count = 0; const InstanceAddress& address : instances_) {
+      const std::string spare = fmt::format("{}_moved_{}", address.resource.local_text(), ++count);
+      out += fmt::format("moved {{\n  from = {}\n  to   = {}\n}}\n\n", escape_controls(address.to_string()), spare) +
+             removed_source(spare);
+    }
     if (!environments_.empty())
       out += visible_line(fmt::format("# These imports are for {}.", fmt::join(environments_, ", "))) + '\n';
     for (const auto& [address, moves] : imports_) out += import_source(address, moves) + "\n\n";
@@ -130,28 +149,32 @@ class MoveFile {
   }
 
  private:
+  static std::string removed_source(std::string_view resource) {
+    return fmt::format("removed {{\n  from = {}\n\n  lifecycle {{\n    destroy = false\n  }}\n}}\n\n", resource);
+  }
+
   // Without imports the new root would create the objects again, and the old one would forget their ids. A
   // precondition stops the plan of either root alone, also in Terraform. A state stores no output that is null.
   std::string waiting_source() const {
     std::string checks;
-    for (const auto& [expression, values] : waiting_)
+    for (const std::string& condition : conditions_)
       checks += fmt::format(R"(
   precondition {{
-    condition     = !contains([{}], {})
+    condition     = {}
     error_message = <<-TEXT
       Objects move between two roots, and this environment has no imports for them yet.
-      Take it off this list in both roots, plan both with pravoc, and add the ids that it proposes.
+      Let it pass this condition in both roots, plan both with pravoc, and add any proposed ids to these imports.
     TEXT
   }}
 )",
-                            fmt::join(values, ", "), expression);
+                            condition);
     return checks.empty() ? "" : "output \"move_is_prepared\" {\n  value = null\n" + checks + "}\n\n";
   }
 
   // An id is that of one environment, so the others must pass over it. Terraform allows one block for an address.
   std::string import_source(const InstanceAddress& address, const std::vector<RootMove>& moves) const {
     const RootObject& first = *moves.front().first.object;
-    if (moves.front().second.root->selector.is_alone && waiting_.empty())
+    if (moves.front().second.root->selector.is_alone && conditions_.empty())
       return preflight::import_block(address, first.import_id, first.import_identity);
     std::string ids;
     for (const auto& [old, create] : moves)
@@ -166,7 +189,8 @@ class MoveFile {
   std::map<InstanceAddress, std::vector<RootMove>> imports_;
   std::set<std::string> removals_;
   std::set<std::string> environments_;
-  std::map<std::string, std::set<std::string>> waiting_;  // quoted values, by expression
+  std::set<InstanceAddress> instances_;  // that leave a block which stays
+  std::set<std::string> conditions_;
 };
 
 }  // namespace
@@ -198,12 +222,33 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots, Fi
   for (const std::vector<RootMove>& moves : std::views::values(written)) {
     const WaitingEnvironments waiting = find_waiting(moves);
     const auto& [old, create] = moves.front();
-    files[old.root->directory].add_waiting(old.root->selector, waiting.in_old);
-    files[create.root->directory].add_waiting(create.root->selector, waiting.in_new);
+    files[old.root->directory].add_waiting(old.root->selector, waiting.in_old, waiting.is_complement);
+    files[create.root->directory].add_waiting(create.root->selector, waiting.in_new, waiting.is_complement);
   }
   for (const auto& [old, creates] : matches.lookalikes) report_move(old, creates, of(old).hazards);
   for (size_t i = 0; i < roots.size(); ++i)
     if (const auto file = files.find(roots[i].directory); file != files.end()) out[i].blocks = file->second.text();
+  return out;
+}
+
+std::vector<std::vector<Hazard>> find_unfinished_moves(std::span<const RootObjects> roots) {
+  std::vector<std::vector<Hazard>> out(roots.size());
+  for (size_t i = 0; i < roots.size(); ++i)
+    for (const RootObject& object : roots[i].objects) {
+      if (object.use != RootObject::Use::Forget) continue;
+      const auto other = std::ranges::find_if(roots, [&](const RootObjects& root) {
+        return &root != &roots[i] && !are_other_environments(root, roots[i]) &&
+               root.awaited_types.contains(object.object.resource.type);
+      });
+      if (other == roots.end()) continue;
+      Diagnostics found;
+      found
+          .emit({}, diag::ImportMissing, object.address, other->label,
+                "has not imported it yet, so neither destroys it")
+          .address(object.address)
+          .help("finish the move in this environment first, or destroy it from a commit before the move");
+      add_hazard_of_root(object, found, "to leave the object", out[i]).sign = Hazard::Sign::Contradiction;
+    }
   return out;
 }
 

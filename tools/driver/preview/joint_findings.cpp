@@ -33,14 +33,16 @@ void add_outdated_roots(const affected::RootQuery& query, const Preview& preview
         found[i].emplace_back(destroy).finding = warning.all().front();
 }
 
-Hazards hazards_of_destroy(const affected::RootQuery& query, const Preview& preview, const Environment& process) {
-  Hazards out(preview.roots.size());
+Hazards hazards_of_destroy(const affected::RootQuery& query, std::span<const runtime::RootObjects> objects,
+                           const Preview& preview, const Environment& process) {
+  Hazards out = runtime::find_unfinished_moves(objects);
   std::set<std::string> destroyed;
   for (const RootPreview& root : preview.roots) destroyed.insert(root.label());
   if (destroyed.empty()) return out;
   const DeployedReaders readers(preview.roots.front().directory, query.environment, process);
   for (size_t i = 0; i < out.size(); ++i)
-    if (preview.roots[i].counts.destroy > 0) out[i] = readers.hazards_of(preview.roots[i].label(), destroyed);
+    if (preview.roots[i].counts.destroy > 0)
+      out[i].append_range(readers.hazards_of(preview.roots[i].label(), destroyed));
   return out;
 }
 
@@ -93,7 +95,7 @@ void add_changing_lookup(RootPreview& root, const std::string& other) {
 void judge_together(const affected::RootQuery& query, std::span<const runtime::RootObjects> objects, RootRuns& runs,
                     Preview& preview) {
   const Compilation no_sources;
-  Hazards hazards = preview.destroy ? hazards_of_destroy(query, preview, runs.host().environment)
+  Hazards hazards = preview.destroy ? hazards_of_destroy(query, objects, preview, runs.host().environment)
                                     : runtime::find_hazards_between(objects);
   if (!preview.destroy) {
     add_outdated_roots(query, preview, objects, hazards);

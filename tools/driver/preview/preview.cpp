@@ -85,6 +85,12 @@ std::vector<runtime::Hazard> published_destroys(const runtime::Plan& plan) {
   return out;
 }
 
+bool has_provider_error(const Diagnostics& diags) {
+  return std::ranges::any_of(diags.all(), [](const Diagnostic& d) {
+    return d.severity == Severity::Error && d.kind == diag::ProviderError.kind;
+  });
+}
+
 // Such a plan is whole. A root that reads it may be the one whose objects have those names, and are to move here.
 bool has_only_taken_names(const Diagnostics& diags) {
   return diags.has_errors() && std::ranges::all_of(diags.all(), [](const Diagnostic& d) {
@@ -196,6 +202,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     // What its data sources read may be gone, or never have been there.
     if (is_destroy_ && stored->empty() && !run->has_unconfirmed() && !run->is_recovered()) {
       out_.status = PreviewStatus::Unchanged;
+      objects_ = {
+          .label = root_.label(), .environment = root_.environment, .awaited_types = awaited_types(*run, *stored)};
       return RootQueue::Result();
     }
     // Nobody can test guesses against a change set that goes to no file.
@@ -214,7 +222,9 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
           runtime::list_root_objects({plan, run->context(), *options, run->providers(), {}, run->diags}, root_.label());
       objects_.directory = root_.directory;
       objects_.destroys = published_destroys(plan);
-      objects_.selector = selector_of_environment(run->host().environment.absolute_directory(), plan);
+      objects_.selector = selector_of_environment(*run, plan);
+      objects_.is_cut_short = has_provider_error(run->diags);
+      if (is_destroy_) objects_.awaited_types = awaited_types(*run, plan.prior);
       for (const runtime::PlannedRoot* other : earlier_) objects_.earlier.push_back(other->name);
       if (!request.generate_moves.empty()) out_.proposed = likely_moves_source(*run, plan);
       if (!request.plans_out.empty() && !write_plan_json(*run, plan, root_, request.plans_out)) return std::nullopt;

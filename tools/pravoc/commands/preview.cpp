@@ -61,7 +61,10 @@ bool write_proposed_moves(const driver::Preview& preview, const std::string& nam
       return refuse(fmt::format(
           "`{}` would need other moves for each root or environment; pass `-environment`, and a relative path", path));
     if (std::error_code ignored; std::filesystem::exists(std::filesystem::symlink_status(path, ignored)))
-      return refuse(fmt::format("`{}` exists; give -generate-moves-out another name", path));
+      return refuse(
+          fmt::format("`{}` exists; delete it if it has been applied, add the proposed blocks to it by hand, or give "
+                      "-generate-moves-out another name",
+                      path));
   }
   for (const auto& [path, text] : files) {
     if (runtime::FileError error; !runtime::write_file_atomic(path, text, {.new_mode = 0644}, error))

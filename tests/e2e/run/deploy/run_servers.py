@@ -112,6 +112,62 @@ class WithVault(Roots):
         self.assert_waits("-environment=pr-7")
         self.says("apply -auto-approve -environment=pr-8 ./...", "1 added")
 
+    def test_the_environments_of_a_pattern_cannot_be_listed(self):
+        self.start_move('variables = { stage = "x-${environment}" }')
+        self.write("pravoc.hcl", block('roots "*"', 'environments = ["dev", "prod", "pr-*"]',
+                                       'variables = { stage = "x-${environment}" }',
+                                       'backend = { path = "${environment}.tfstate" }'))
+        self.pravoc("plan", "-generate-moves-out=moves.tf", "./...", code=1)
+        self.assert_waits("-environment=pr-7")
+        self.says("apply -strict -auto-approve ./...", "Imports: 2. To forget: 2.")
+
+    def test_a_destroy_waits_for_the_move(self):
+        self.start_move("workspace = environment")
+        self.pravoc("plan", "-environment=dev", "-generate-moves-out=moves.tf", "./...", code=1)
+        for name in "dev", "prod":
+            self.says(f"destroy -auto-approve -environment={name} ./...", "has not imported it yet", code=1)
+        self.apply("-environment=dev", "./...")
+        self.says("destroy -auto-approve -environment=dev ./...", "1 destroyed")
+        self.says("destroy -auto-approve -environment=prod -allow-destroy=vault_policy.a ./...", "1 forgotten")
+
+    def test_init_selects_the_environment(self):
+        base = block("terraform", 'backend "local" {}')
+        self.write({"old/main.tf": base + POLICY, "new/main.tf": base})
+        self.start("old", "new")
+        for root in "old", "new":
+            self.pravoc("init", "-reconfigure", "-backend-config=path=dev.tfstate", cwd=root)
+            self.apply(cwd=root)
+        self.write({"old/main.tf": base, "new/main.tf": base + POLICY})
+        command = "plan -generate-moves-out=moves.tf ./..."
+        self.says(command, "to every environment", "no file was written", code=1)
+        self.write("pravoc.hcl", block('roots "*"', 'backend = { path = "dev.tfstate" }'))
+        self.says(command, "has the proposed moves", code=1)
+
+    def test_one_instance_moves_and_the_old_root_is_applied_alone(self):
+        mounts = block('resource "vault_mount" "a"', "for_each = toset([%s])", "path = each.key", 'type = "kv"')
+        self.write({"old/main.tf": mounts % '"one", "two"', "new/main.tf": ""})
+        server = self.start("old", "new")
+        self.apply("./...")
+        server.call("POST", "two/mark", {"a": 1})
+        self.write({"old/main.tf": mounts % '"one"', "new/main.tf": mounts % '"two"'})
+        offered(self.says("plan -generate-moves-out=moves.tf ./...", code=1), "moved { from = {} to = {} }")
+        copy = shutil.copytree(self.path / "old", self.home / "peer", ignore=shutil.ignore_patterns(".terraform"))
+        self.terraform("init", cwd=copy)
+        said = self.terraform("plan", "-no-color", cwd=copy).stdout
+        self.assertIn("will no longer be managed", said)
+        self.assertIn(" 0 to destroy", said)
+        self.says("-chdir=new apply -auto-approve", "1 imported")
+        self.says("-chdir=old apply -auto-approve", "0 destroyed", "1 removed from the state")
+        self.assertEqual(server.call("GET", "two/mark")["data"], {"a": 1})
+
+    def test_nothing_is_proposed_from_half_a_plan(self):
+        self.write({"old/main.tf": POLICY, "new/main.tf": ""})
+        self.start("old", "new")
+        self.apply("./...")
+        self.write({"old/main.tf": "",
+                    "new/main.tf": POLICY + block('data "vault_generic_secret" "a"', 'path = "secret/none"')})
+        self.says("plan -generate-moves-out=moves.tf ./...", "has ended early", "no file was written", code=1)
+
     def test_workspaces_that_are_not_declared(self):
         policy = POLICY.replace("reader", "x-${terraform.workspace}")
         self.write({"old/main.tf": policy, "new/main.tf": ""})
