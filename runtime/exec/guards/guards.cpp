@@ -34,6 +34,7 @@ std::vector<Hazard> find_hazards(const FinishedPlan& with) {
   if (with.of_walk.has_errors()) return out;
   add_renamed_imports(with, out);
   add_removed_members(with, out);
+  add_forgotten_in_destroy(with, out);
   return out;
 }
 

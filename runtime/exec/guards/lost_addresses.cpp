@@ -37,6 +37,24 @@ void report_forgotten(const FinishedPlan& with, Diagnostics& diags) {
              name_some(std::move(names)));
 }
 
+void add_forgotten_in_destroy(const FinishedPlan& with, std::vector<Hazard>& out) {
+  const auto failed = std::ranges::find_if(with.of_walk.all(), [](const Diagnostic& d) {
+    return d.kind == diag::ConditionFailed.kind && d.address.starts_with("output.");
+  });
+  if (with.plan.mode != PlanMode::Destroy || failed == with.of_walk.all().end()) return;
+  for (const InstanceChange& change : with.plan.changes) {
+    if (change.action != Action::Forget || declared_block(with.graph, change.address.resource) != kNoNode) continue;
+    Diagnostics found;
+    found.emit({}, diag::ObjectsForgotten, "an object", fmt::format("`{}`", change.address.to_string()))
+        .address(change.address.to_string())
+        .help(fmt::format("the precondition of `{}` does not allow that; if a move is under way, finish it first, or "
+                          "destroy from a commit before it",
+                          failed->address));
+    out.emplace_back(hazard_of(change.address, Stake::None, found.all().front(), "to leave the object")).sign =
+        Hazard::Sign::Contradiction;
+  }
+}
+
 // Modules do not move by themselves when `count` comes or goes, as resources do. Nobody should lose them unawares.
 void object_for_module_keys(const FinishedPlan& with, std::span<Verdict> verdicts) {
   for (Verdict& verdict : verdicts) {

@@ -19,6 +19,8 @@ struct CalledModule {
 std::vector<CalledModule> modules_around(const FinishedPlan& with, const ResourceAddress& resource);
 
 void report_forgotten(const FinishedPlan& with, Diagnostics& diags);
+// A destroy only warns of a failed precondition, since the objects go anyway. Those of a `removed` block would stay.
+void add_forgotten_in_destroy(const FinishedPlan& with, std::vector<Hazard>& out);
 void object_for_module_keys(const FinishedPlan& with, std::span<Verdict> verdicts);
 
 }  // namespace pravo::runtime

@@ -64,6 +64,17 @@ class MoveSearch {
       if (const auto all = candidates_of(old, keys_of_renamed, std::bind_front(&MoveSearch::is_alike, this));
           !all.empty())
         out.lookalikes.emplace_back(old, std::vector(std::from_range, std::views::values(all)));
+    // A new root starts in the workspace `default`, where names that hold the workspace differ.
+    const auto is_in_other_workspace = [](const ObjectOfRoot& old, const ObjectOfRoot& create) {
+      const EnvironmentSelector& from = old.root->selector;
+      const EnvironmentSelector& to = create.root->selector;
+      return old.object->use == RootObject::Use::Destroy && old.object->block == create.object->block &&
+             old.root->environment.empty() && create.root->environment.empty() && from.expression == to.expression &&
+             from.value != to.value;
+    };
+    for (const ObjectOfRoot& old : leaving_)
+      if (const auto all = candidates_of(old, search_keys, is_in_other_workspace); !all.empty())
+        out.in_other_workspaces.emplace_back(old, all.begin()->second);
     return out;
   }
 

@@ -255,7 +255,8 @@ RootObjects list_root_objects(const FinishedPlan& with, const std::string& label
     std::vector<std::string> open = attributes_where(keys, is_open_argument);
     std::vector<std::string> secrets = attributes_where(keys, is_computed_secret);
     const Stake of_type = secrets.empty() ? Stake::None : stakes.of_type(change.provider, keys.type);
-    const bool can_be_imported = keys.is_remote && of_type != Stake::Secret && of_type != Stake::Expiring;
+    const bool can_be_imported =
+        keys.is_remote && !is_never_read(keys.value) && of_type != Stake::Secret && of_type != Stake::Expiring;
     const InstanceObject* record = prior_object(plan, change);
     const NodeIndex node = declared_block(with.graph, change.address.resource);
     const std::string block = may_move ? change.address.resource.local_text() + change.address.key.to_string() : "";

@@ -78,10 +78,9 @@ class MoveObstacles {
   static std::string obstacle_in(const RootObjects& root) {
     if (root.selector.expression.empty())
       return fmt::format(
-          "the blocks would apply to every environment of `{}`. Declare those in a `roots` block of `pravoc.hcl`, with "
-          "a variable that tells them apart, as in `variables = {{ env = environment }}`. If there is only one, a "
-          "block "
-          "with its backend settings is enough.",
+          "the blocks would apply to every environment of `{}`. Its `roots` block in `pravoc.hcl` must declare those, "
+          "and tell them apart by `workspace` or by an entry such as `variables = {{ env = environment }}`, also if a "
+          "variable file has that value. If there is only one, a block with its backend settings is enough.",
           root.directory);
     return root.is_cut_short
                ? fmt::format("more may move, and the plan of `{}` has ended early. Correct its errors first.",
@@ -122,11 +121,11 @@ class MoveFile {
   }
 
   void add_removal(const RootObject& old) {
-    if (old.is_undeclared)
-      removals_.insert(removed_source(old.object.resource.static_text()));
-    else
-      instances_.insert(old.object);
+    removals_.insert(old.object);
+    if (!old.is_undeclared) partial_.insert(old.object.resource.static_text());
   }
+  // An object that is destroyed and does not move must not be forgotten with the others of its block.
+  void add_destroy(const RootObject& old) { partial_.insert(old.object.resource.static_text()); }
 
   void add_waiting(const EnvironmentSelector& selector, const std::set<std::string>& values, bool is_complement) {
     if (values.empty() && !is_complement) return;
@@ -135,13 +134,19 @@ class MoveFile {
   }
 
   std::string text() const {
-    std::string out = waiting_source() + fmt::format("{}", fmt::join(removals_, ""));
-    // A `removed` block takes neither one instance, nor a block that is still declared.
-    for (size_t count = 0; const InstanceAddress& address : instances_) {
+    std::set<std::string> whole;
+    std::string instances;
+    for (size_t count = 0; const InstanceAddress& address : removals_) {
+      if (!partial_.contains(address.resource.static_text())) {
+        whole.insert(removed_source(address.resource.static_text()));
+        continue;
+      }
+      // A `removed` block takes neither one instance, nor a block that is still declared.
       const std::string spare = fmt::format("{}_moved_{}", address.resource.local_text(), ++count);
-      out += fmt::format("moved {{\n  from = {}\n  to   = {}\n}}\n\n", escape_controls(address.to_string()), spare) +
-             removed_source(spare);
+      instances += fmt::format("moved {{\n  from = {}\n  to   = {}\n}}\n\n{}", escape_controls(address.to_string()),
+                               spare, removed_source(spare));
     }
+    std::string out = fmt::format("{}{}{}", waiting_source(), fmt::join(whole, ""), instances);
     if (!environments_.empty())
       out += visible_line(fmt::format("# These imports are for {}.", fmt::join(environments_, ", "))) + '\n';
     for (const auto& [address, moves] : imports_) out += import_source(address, moves) + "\n\n";
@@ -161,10 +166,7 @@ class MoveFile {
       checks += fmt::format(R"(
   precondition {{
     condition     = {}
-    error_message = <<-TEXT
-      Objects move between two roots, and this environment has no imports for them yet.
-      Let it pass this condition in both roots, plan both with pravoc, and add any proposed ids to these imports.
-    TEXT
+    error_message = "Objects move between two roots, and this environment has no imports for them. If all environments that had the objects have moved, delete this file in both roots. Otherwise let this one pass the condition in both, plan both with pravoc, and add the ids that it proposes to the imports."
   }}
 )",
                             condition);
@@ -187,9 +189,9 @@ class MoveFile {
   }
 
   std::map<InstanceAddress, std::vector<RootMove>> imports_;
-  std::set<std::string> removals_;
+  std::set<InstanceAddress> removals_;
+  std::set<std::string> partial_;  // blocks that have other instances too
   std::set<std::string> environments_;
-  std::set<InstanceAddress> instances_;  // that leave a block which stays
   std::set<std::string> conditions_;
 };
 
@@ -204,6 +206,7 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots, Fi
   const MoveObstacles obstacles(matches);
   std::map<std::string_view, MoveFile> files;
   std::map<DirectoryPair, std::vector<RootMove>> written;
+  std::set<const RootObject*> imported;
   for (const RootMove& move : matches.moves) {
     const RootObject& old = *move.first.object;
     report_move(move.first, {&move.second, 1}, of(move.first).hazards);
@@ -218,7 +221,12 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots, Fi
     files[move.second.root->directory].add_import(move);
     if (old.use == RootObject::Use::Destroy) files[move.first.root->directory].add_removal(old);
     written[directories_of(move.first, move.second)].push_back(move);
+    imported.insert(&old);
   }
+  for (const RootObjects& root : roots)
+    for (const RootObject& object : root.objects)
+      if (object.use == RootObject::Use::Destroy && !imported.contains(&object))
+        files[root.directory].add_destroy(object);
   for (const std::vector<RootMove>& moves : std::views::values(written)) {
     const WaitingEnvironments waiting = find_waiting(moves);
     const auto& [old, create] = moves.front();
@@ -226,6 +234,14 @@ std::vector<RootMoves> find_moves_between(std::span<const RootObjects> roots, Fi
     files[create.root->directory].add_waiting(create.root->selector, waiting.in_new, waiting.is_complement);
   }
   for (const auto& [old, creates] : matches.lookalikes) report_move(old, creates, of(old).hazards);
+  for (const auto& [old, create] : matches.in_other_workspaces) {
+    report_wanted_as('`' + create.object->address + '`', preflight::Sameness::Possible, old, create, of(old).hazards);
+    of(create).obstacle =
+        visible_line(fmt::format("Some blocks seem to move to this root, but it is in the workspace `{}`, and `{}` is "
+                                 "in `{}`. Select the same one in both.",
+                                 create.root->selector.value, old.root->directory, old.root->selector.value)) +
+        '\n';
+  }
   for (size_t i = 0; i < roots.size(); ++i)
     if (const auto file = files.find(roots[i].directory); file != files.end()) out[i].blocks = file->second.text();
   return out;

@@ -114,7 +114,7 @@ bool Stakes::has_secret_beyond_configuration(const InstanceChange& destroy, cons
     return true;
   // Somebody replaces a placeholder by hand, so the configuration does not look. Not every provider reads the real
   // secret back, so the stored value counts only under `ignore_changes = all`.
-  if (const Value* unread = destroy.before.find("disable_read"); unread != nullptr && !is_unset(*unread)) return true;
+  if (is_never_read(destroy.before)) return true;
   const ResourceInfo& info = with_.graph.info(block);
   return std::ranges::any_of(schema.attributes, [&](const SchemaAttribute& attribute) {
     const auto names_it = [&](const Path& path) { return !path.empty() && path[0].name.view() == attribute.name; };
@@ -126,6 +126,11 @@ bool Stakes::has_secret_beyond_configuration(const InstanceChange& destroy, cons
     return std::ranges::any_of(info.ignore_changes, names_it) ||
            (info.ignore_all_changes && !fits_plan(stored->without_deep_marks(), written->without_deep_marks()));
   });
+}
+
+bool is_never_read(const Value& object) {
+  const Value* unread = object.is_keyed() ? object.find("disable_read") : nullptr;
+  return unread != nullptr && !is_unset(*unread);
 }
 
 }  // namespace pravo::runtime

@@ -34,4 +34,7 @@ class Stakes {
   std::optional<std::set<std::string>> secret_blocks_;                 // of random values, by static address
 };
 
+// Whether its provider does not look at the real object, whose secret somebody may have set by hand.
+bool is_never_read(const Value& object);
+
 }  // namespace pravo::runtime

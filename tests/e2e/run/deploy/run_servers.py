@@ -126,6 +126,7 @@ class WithVault(Roots):
         self.pravoc("plan", "-environment=dev", "-generate-moves-out=moves.tf", "./...", code=1)
         for name in "dev", "prod":
             self.says(f"destroy -auto-approve -environment={name} ./...", "has not imported it yet", code=1)
+        self.says("-chdir=old destroy -auto-approve -environment=prod", "does not allow that", code=1)
         self.apply("-environment=dev", "./...")
         self.says("destroy -auto-approve -environment=dev ./...", "1 destroyed")
         self.says("destroy -auto-approve -environment=prod -allow-destroy=vault_policy.a ./...", "1 forgotten")
@@ -159,6 +160,36 @@ class WithVault(Roots):
         self.says("-chdir=new apply -auto-approve", "1 imported")
         self.says("-chdir=old apply -auto-approve", "0 destroyed", "1 removed from the state")
         self.assertEqual(server.call("GET", "two/mark")["data"], {"a": 1})
+
+    def test_an_instance_that_does_not_move_is_destroyed(self):
+        policies = block('resource "vault_policy" "a"', "for_each = toset([%s])", "name = each.key", 'policy = "#"')
+        self.write({"old/main.tf": policies % '"one", "two"', "new/main.tf": ""})
+        server = self.start("old", "new")
+        self.apply("./...")
+        self.write({"old/main.tf": "", "new/main.tf": policies % '"two"'})
+        self.pravoc("plan", "-generate-moves-out=moves.tf", "./...", code=1)
+        self.says("apply -auto-approve ./...", "1 imported", "1 destroyed, 1 forgotten")
+        self.assertEqual({"one", "two"} & {*server.call("GET", "sys/policy")["policies"]}, {"two"})
+
+    def test_the_new_root_is_in_another_workspace(self):
+        mount = MOUNT.replace("ledger", "x-${terraform.workspace}")
+        self.write({"old/main.tf": mount, "new/main.tf": ""})
+        self.start("old", "new")
+        self.pravoc("workspace", "new", "prod", cwd="old")
+        self.apply(cwd="old")
+        self.write({"old/main.tf": "", "new/main.tf": mount})
+        self.says("apply -auto-approve ./...", "[move-missing]", "Select the same one in both", code=1)
+        self.pravoc("workspace", "new", "prod", cwd="new")
+        self.says("plan -generate-moves-out=moves.tf ./...", "has the proposed moves", code=1)
+
+    def test_a_secret_that_was_set_by_hand_does_not_move(self):
+        secret = block('resource "vault_generic_secret" "a"', 'path = "secret/a"', "disable_read = true",
+                       "data_json = jsonencode({ key = 0 })")
+        self.write({"old/main.tf": secret, "new/main.tf": ""})
+        self.start("old", "new")
+        self.apply("./...")
+        self.write({"old/main.tf": "", "new/main.tf": secret})
+        self.says("plan -generate-moves-out=moves.tf ./...", "leave it in this root", "no file was written", code=1)
 
     def test_nothing_is_proposed_from_half_a_plan(self):
         self.write({"old/main.tf": POLICY, "new/main.tf": ""})
