@@ -4,7 +4,9 @@
 
 #include <fmt/ranges.h>
 
+#include "ir/program/language_traits.h"
 #include "ir/value/quoted.h"
+#include "runtime/diff/notation.h"
 #include "runtime/preflight/findings.h"
 #include "runtime/support/visible.h"
 
@@ -70,8 +72,8 @@ std::string MoveFile::removals_source() const {
     }
     // A `removed` block takes neither one instance, nor a block that is still declared.
     const std::string spare = fmt::format("{}_moved_{}", address.resource.local_text(), ++count);
-    instances += fmt::format("moved {{\n  from = {}\n  to   = {}\n}}\n\n{}", escape_controls(address.to_string()),
-                             spare, forgetting_block(spare));
+    instances += notation_of(traits_of(address.resource).values).move(escape_controls(address.to_string()), spare) +
+                 "\n\n" + forgetting_block(spare);
   }
   return fmt::format("{}{}", fmt::join(whole, ""), instances);
 }
