@@ -74,13 +74,15 @@ class Changes(ServerCase):
         recorded = self.prepare(changes)
         self.declare(changes, lambda one: one.after | one.kept, recorded)
         reported = collections.defaultdict(set)
-        for (address, rule), status in self.pravoc("plan", "-preflight=warn").statuses.items():
+        # The safeguards would refuse the losses, whatever the rules find.
+        losses = [f"-allow-destroy={kind}.{name}" for kind, name in recorded]
+        for (address, rule), status in self.pravoc("plan", "-preflight=warn", *losses).statuses.items():
             if status in ("warned", "not_checked"):
                 reported[number_in(address)].add((rule, status))
         self.declare(changes, lambda one: (one.after if one.applied else one.before) | one.kept, recorded)
+        applied = self.apply("-preflight=off", f"-parallelism={self.parallelism}", *losses, code=1)
         errors = {number_in(each["address"]): each["summary"]
-                  for each in self.apply("-preflight=off", f"-parallelism={self.parallelism}", code=1).diagnostics
-                  if each["severity"] == "error"}
+                  for each in applied.diagnostics if each["severity"] == "error"}
         for number, change in enumerate(changes):
             with self.subTest("findings", change=number, rule=change.rule):
                 self.assertCountEqual(reported[number], [(rule, "warned") for rule in change.rule.split()])
