@@ -10,7 +10,7 @@ import tempfile
 
 import indexed_rules
 import peers
-from provider_validation import KINDS, Argument, Validation
+from provider_validation import KINDS, RECURSIVE_TYPES, Argument, Validation
 
 RELEASES = {"aws": "6.46.0", "azurerm": "4.74.0", "google": "7.33.0"}
 KEYWORDS = {"d": "data", "e": "ephemeral", "r": "resource"}
@@ -26,14 +26,23 @@ def body(members, path, value):
     return f"{path[0]} = {{\n{inner}\n}}" if member and member.nesting == "single" else f"{path[0]} = [{{\n{inner}\n}}]"
 
 
+def sample(rules, generator, count):
+    """Most rules of aws are copies in its recursive types, whose requests are slow. Each of those gets one."""
+    groups = {}
+    for key, rule in sorted(rules.items()):
+        groups.setdefault(key[1] if key[1] in RECURSIVE_TYPES else "", []).append((key, rule))
+    return [one for name, group in groups.items()
+            for one in generator.sample(group, 1 if name else min(count, len(group)))]
+
+
 def answers(name, version, generator, count):
     """Blocks that set one value each, and whether the provider accepts them."""
     rules = indexed_rules.read(name, version)
     related = indexed_rules.members_by_name(rules)
     [program] = peers.MIRROR.glob(f"registry.terraform.io/*/{name}/{version}/*/terraform-provider-*")
     with contextlib.closing(Validation(program)) as validation:
-        for (kind, type_name, path), rule in generator.sample(sorted(rules.items()), min(count, len(rules))):
-            argument = Argument(kind, type_name, path, "n" in rule.flags, "l" in rule.flags)
+        for (kind, type_name, path), rule in sample(rules, generator, count):
+            argument = Argument(kind, type_name, path, "n" in rule.flags, "l" in rule.flags, path)
             members = validation.plugin.schemas.block(KINDS[kind][0], type_name)
             for value in indexed_rules.near_values(rule, related[path[-1]], generator):
                 literal = json.dumps([value] if argument.is_collection else value, ensure_ascii=False)

@@ -123,8 +123,9 @@ class Azure(ServerCase):
         with self.subTest("a stored object is known under a new address, and in a group that is spelt otherwise"):
             renamed = json.dumps(resources("taken", block="renamed"))
             self.rewrite(json.loads(re.sub('(resource_group_name": "|resourceGroups/)parent', r"\1PARENT", renamed)))
-            self.assertCountEqual(self.plan("-refresh=false").findings,
-                                  [("warning", "move-missing", f"{kind}.it") for kind in OBJECTS])
+            # For the types that hold data, it is an error.
+            self.assertCountEqual([finding[1:] for finding in self.plan("-refresh=false", code=1).findings],
+                                  [("move-missing", f"{kind}.it") for kind in OBJECTS])
 
     def test_a_name_that_another_system_has(self):
         self.create_objects()

@@ -143,7 +143,8 @@ def check_imports(project, refused, addresses, *arguments):
     # moto puts its own address into a queue's URL, which aws 6 does not accept as an id. No request goes to that URL.
     written = "".join(text + "\n" for _, text in blocks)
     imports.write_text(written.replace(project.environment["AWS_ENDPOINT_URL"], SQS_URL))
-    run = project.plan(*arguments)
+    # An import lacks some arguments that force a replacement, which a safeguard would refuse.
+    run = project.plan(*arguments, *(f"-allow-destroy={address}" for address in addresses))
     imports.unlink()
     project.expect("a plan with the printed import blocks passes", run.code == 0 and not run.findings, run.report)
     adopted = [change["resource"]["addr"] for change in run.all("planned_change", "change") if "importing" in change]
