@@ -37,6 +37,8 @@ class Editor(edits.Editor):
     def target(self):
         block = self.any_block()
         self.step.options.append(f"-target={self.pick(self.pick([block.instances(), block.paths()]))}")
+        # An empty group matches nothing, which is an error.
+        edits.require(any(one.instances() for one in self.config.resources if block in [one, *one.ancestors()]))
 
     def kill(self):
         self.step.kill = self.rng.randint(1, self.pick([4, 30]))

@@ -246,12 +246,18 @@ class Editor:
     def target(self):
         block = self.any_block()
         address = self.pick(block.instances())
+        # A filter may leave the instance out, and a target that matches nothing is an error.
+        require(not isinstance(block, Resource) or address in block.labels())
         if block.repeat and self.rng.random() < 0.5:
             address = address[:address.rindex("[")]
         self.step.options.append(f"-target={address}")
 
     def replace(self):
-        self.step.options.append(f"-replace={self.pick(self.config.labels())}")
+        address = self.pick(self.config.labels())
+        # A -replace outside of the targets is an error.
+        if any(option.startswith("-target") for option in self.step.options):
+            self.step.options.append(f"-target={address}")
+        self.step.options.append(f"-replace={address}")
 
     def taint(self):
         self.step.taint = self.pick(self.config.labels())
