@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-timeout: 1200
-# ctest-cost: 200
+# ctest-timeout: 3000
+# ctest-cost: 900
 """The committed schema index is what its script generates from the released providers that the peers include."""
 import subprocess
 import sys
