@@ -142,6 +142,8 @@ def run_batch(arguments, indexes):
         try:
             for step in range(VERSIONS + 1):
                 batch.compare(pathlib.Path(scratch), step)
+                if not pathlib.Path(scratch, "terraform.tfstate").exists():
+                    break  # pravoc's first plan has failed, which is among the findings
         except NotCompared as error:
             batch.findings.append(f"batch from {indexes[0]}: {error}")
     return batch.equal, batch.findings, batch.rejected

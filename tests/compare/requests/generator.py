@@ -147,8 +147,12 @@ class Configuration:
 
     def body(self, block, place, depth, iterator=None, path=""):
         """`path` leads to this body in ignore_changes; None where nothing does."""
-        lines = []
-        for name in self.chosen(block, place, depth):
+        chosen = list(self.chosen(block, place, depth))
+        # A deviation: pravoc refuses a write-only argument without its version.
+        versions = [name + end for name in chosen for end in ("_version", "_revision")
+                    if block[name].write_only and name + end in block]
+        lines = [f"{name} = 1" for name in versions]
+        for name in (name for name in chosen if name not in versions):
             member, where = block[name], f"{place}.{name}"
             rng = self.random(f"{where} form")
             form = block_form(member) if self.has_block_forms else None

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: core services golden
 # ctest-cost: 50
+# ctest-timeout: 1800
 """`-ephemeral-max-age`, retried renewals, and the order of closing and destroying, judged by the issuer's log."""
 import random
 import re

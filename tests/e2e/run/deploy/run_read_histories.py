@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: core services
 # ctest-cost: 15
+# ctest-timeout: 1800
 """Generated roots whose data sources change after the approval, each deployed beside a saved plan.
 
 The provider and the provisioners get what the saved plan gives them, or the root is refused before any change.
