@@ -289,7 +289,8 @@ class ModuleBody {
   std::string directory;  // path.module
   bool root = false;
 
-  ChunkedStore<InstId, Inst, 12> insts;
+  // Each expression of a rule and each template is a body too, so a chunk is small.
+  ChunkedStore<InstId, Inst, 7> insts;
   std::vector<SourceRange> ranges;  // by InstId
   std::vector<uint32_t> operand_pool;
   std::vector<OperandUse> operand_uses;  // sorted by operand
