@@ -1,5 +1,6 @@
 """Writes a step of a cue_model.Configuration as a specification."""
 import json
+import zlib
 
 HEAD = """package estate
 
@@ -35,6 +36,8 @@ def resource_text(resource):
     if resource.create_before_destroy:
         lines.append("$lifecycle: create_before_destroy: true")
     if resource.retyped:
+        # These get no `$from`, and an apply refuses to delete an object whose id another address has too.
+        lines[0] = f'label: "{zlib.crc32(repr(list(resource.instances())).encode())}:{tags}"'
         return f"$safe.#Resource.safe_item & {struct(lines)}"
     lines += [f"generation: {resource.generation}", f"setting: {resource.setting}"]
     for argument in ("links", "parents"):

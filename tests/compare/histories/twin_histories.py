@@ -74,8 +74,9 @@ class History:
         hold(found == expected, "both languages give the same operations",
              [f"{key}: {found.get(key)} for {expected.get(key)}" for key in expected | found
               if found.get(key) != expected.get(key)][:4])
-        if found["exit code"]:
-            self.counts["refusals"] += 1
+        self.counts["refusals"] += found["exit code"]
+        # Also after a success, since the state has recorded the protection.
+        if step.protected:
             return self.run_step(dataclasses.replace(step, protected=None), terraform_applies)
         self.counts.update({"applies": 1, "moves": len(self.moves(step)), "ignored edits": step.edits.count("ignore"),
                             "operations": len(self.workspace.events()) // 2})

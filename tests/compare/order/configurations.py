@@ -141,4 +141,5 @@ class Configuration:
         sources = [source for source in self.root.sources if source.kind in ("resource", "module")]
         keys = {"": "", "count": "[0]", "for_each": '["a"]'}
         return [f"-target={source.address}{rng.choice(('', keys[source.repeat]))}"
-                for source in rng.sample(sources, min(len(sources), rng.choice((1, 1, 2))))]
+                for source in rng.sample(sources, min(len(sources), rng.choice((1, 1, 2))))
+                if source.present or self.version]  # pravoc refuses a target that matches nothing

@@ -70,8 +70,10 @@ class Test(SettingsCase):
         self.fixture.store(self.state, b"{}")
         self.open_gate(ours)
         run.finish(1)
-        # The journal stays, since it has the results that the state lacks.
-        self.assertEqual([key for key in self.keys() if "/.pravoc/journal-" not in key], [self.fixture.key(self.state)])
+        # The journal stays, since it has the results that the state lacks. Its lease says that the run has ended.
+        kept = "/.pravoc/journal-", "/.pravoc/lease-"
+        self.assertEqual([key for key in self.keys() if not any(part in key for part in kept)],
+                         [self.fixture.key(self.state)])
 
     def test_odd_path_with_opentofu(self):
         path = f"{self.state}/a b?#%é/"

@@ -74,8 +74,10 @@ class Reported(ProjectCase):
 
     def measure(self, data):
         self.prepare(data)
-        checked = diagnostics(self.events("plan"))
-        applied = self.events("apply", "-auto-approve", "-preflight=off")
+        # The safeguards would refuse the losses, whatever the rules find.
+        losses = [f"-allow-destroy=module.{change.name}" for change in data.CHANGES]
+        checked = diagnostics(self.events("plan", *losses))
+        applied = self.events("apply", "-auto-approve", "-preflight=off", *losses)
         # What a provider says by itself, it also says without the checks.
         findings = [each for each in checked
                     if each.get("code") != "preflight-not-checked" and each not in diagnostics(applied)]
