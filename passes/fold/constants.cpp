@@ -356,7 +356,7 @@ ModuleConstants::Outcome ModuleConstants::lazy(InstId id) {
   };
   if ((body_.inst(id).flags & kExpandLast) != 0) return {};
   FunctionId function = *find_function(program_.text(NameId(body_.inst(id).payload)));
-  // The lowering has reported it.
+  // The lowering or the interpreter reports a wrong number of arguments.
   if (function == FunctionId::Can && body_.inst(id).operand_count != 1) return {};
   if (function == FunctionId::Can) return settle(id, evaluate_can([&] { return argument(0); }));
   return settle(id, evaluate_try(body_.inst(id).operand_count, argument));

@@ -355,7 +355,7 @@ def evaluate(directory):
     expect("a prompt plans nothing", answer.stdout == "1\nERROR\n" and "there is no function `plantimestamp`" in
            answer.stderr, answer.stderr)
     answer = run("eval", "-lines", "-through-ir", cwd=directory, stdin="[for v in [1] : v if can()]\n")
-    expect("`can` without an argument in a loop", answer.stdout == "ERROR\n" and "[argument-count]" in answer.stderr,
+    expect("`can` without an argument in a loop", answer.stdout == "ERROR\n" and "takes one argument" in answer.stderr,
            answer.stderr)
     answer = run("eval", "upper(var.nope)", cwd=directory)
     expect("the place of a fault, on standard error", answer.stdout == "" and answer.returncode == 1 and
