@@ -143,7 +143,10 @@ class MaxAge(LeaseCase):
                               provider=rng.choice(names), ms=rng.choice([0, 30, 150]),
                               after=number and rng.random() < 0.6 and f"lease_object.o{rng.randrange(number)}")
             self.fresh_directory()
-            for options in ([], ["-replace=lease_object.o0", "-replace=lease_object.o3"], ["-destroy"]):
+            # A plan is refused if only some recipients of a token get the new one.
+            recipients = re.findall(r'"(o\d)" {[^}]*token_wo =', text)
+            replaced = [f"-replace=lease_object.{name}" for name in sorted({"o0", "o3", *recipients})]
+            for options in ([], replaced, ["-destroy"]):
                 with self.subTest(seed=seed, options=options):
                     self.prepare(text, *options)
                     self.applied(f"-ephemeral-max-age={rng.choice([20, 80])}ms", f"-parallelism={rng.choice([1, 10])}")
