@@ -92,12 +92,11 @@ class Comparison:
         state, copy = self.directory / "terraform.tfstate", self.scratch / "pravoc.tfstate"
         their_plan, our_plan = str(self.scratch / "terraform.plan"), str(self.scratch / "pravoc.plan")
         on_copy = [f"-state={copy}"] if apply else []
-        losses: list[str] = []
         if apply and state.exists():
             shutil.copyfile(state, copy)
-            # Terraform has no safeguards, and its plan is applied whatever it loses.
-            losses = [f"-allow-destroy={one.get('module', '')}.{one['type']}.{one['name']}".replace("=.", "=", 1)
-                      for one in json.loads(state.read_text() or "{}").get("resources", []) if one["mode"] == "managed"]
+        # Terraform has no safeguards, and its plan is applied whatever it loses.
+        losses = [f"-allow-destroy={address}" for address in recorded_objects(copy)
+                  if not re.search(r"(^|\.)data\.| \(deposed\)$", address)]
         # Pre-flight checks make calls of their own.
         if not self.phase("plan", [f"-out={their_plan}", *options],
                           [f"-out={our_plan}", "-preflight=off", *on_copy, *losses, *options]):
