@@ -3,6 +3,7 @@
 """What is particular to the `consul` backend."""
 import json
 import random
+import re
 import time
 import unittest
 
@@ -71,9 +72,9 @@ class Test(SettingsCase):
         self.open_gate(ours)
         run.finish(1)
         # The journal stays, since it has the results that the state lacks. Its lease says that the run has ended.
-        kept = "/.pravoc/journal-", "/.pravoc/lease-"
-        self.assertEqual([key for key in self.keys() if not any(part in key for part in kept)],
-                         [self.fixture.key(self.state)])
+        state = self.fixture.key(self.state)
+        self.assertEqual([re.sub("lease-.*", "lease", key) for key in self.keys() if "/.pravoc/journal-" not in key],
+                         [state, f"{state}/.pravoc/lease"])
 
     def test_odd_path_with_opentofu(self):
         path = f"{self.state}/a b?#%é/"
