@@ -103,6 +103,10 @@ if(PRAVO_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   # Without the first two an object is only ever found again from the same build folder.
   set(CMAKE_CXX_COMPILER_LAUNCHER
     env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1 CCACHE_SLOPPINESS=pch_defines,time_macros "${PRAVO_CCACHE}")
+  # ccache cannot tell GCC by the name `c++`, and would then reuse no precompiled header after a fresh checkout.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    list(INSERT CMAKE_CXX_COMPILER_LAUNCHER 1 CCACHE_COMPILERTYPE=gcc)
+  endif()
 endif()
 
 if(PRAVO_TIDY)
