@@ -92,8 +92,8 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
       if (options.encrypts_state) d.severity = Severity::Note;
       diags.add(std::move(d));
     }
+    report_indexed_outputs(program, facts->marks, secrets.reached_outputs, options.schemas, sources, diags);
     if (!secrets.findings.empty()) facts->stored_secrets = std::make_shared<const StoredSecrets>(std::move(secrets));
-    report_indexed_outputs(program, facts->marks, options.schemas, sources, diags);
   }
   if (options.decoded_files != nullptr) report_misread_files(program, *options.decoded_files, diags);
   if (options.proof != nullptr) *options.proof = prove(program, facts->marks, options.schemas, diags, options.outside);

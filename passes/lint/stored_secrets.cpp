@@ -81,6 +81,7 @@ class StoredSecretSearch {
     for (uint32_t m = 0; m < program_.bodies.size(); ++m)
       for (const ResourceInfo& info : program_.bodies[m]->resources) add_staying_block(ModuleId(m), info);
     for (const auto& [module, inst] : origins_.assumed()) add_staying_attribute(module, inst);
+    if (!program_.bodies.empty()) add_reached_outputs(ModuleId(0));
     std::stable_sort(result_.findings.begin(), result_.findings.end(),
                      [](const auto& a, const auto& b) { return source_order(a.range) < source_order(b.range); });
     return std::move(result_);
@@ -126,6 +127,13 @@ class StoredSecretSearch {
       for (ContextId context : contexts)
         if (is_marked(context, sink)) reached_.emplace_back(context, &sink);
     }
+  }
+
+  void add_reached_outputs(ModuleId module) {
+    const ModuleBody& body = program_.body(module);
+    for (const OutputInfo& output : body.outputs)
+      if (facts_.trees.has(facts_.at(module, body.operand(output.inst, 0)), MarkSet::Sensitive))
+        result_.reached_outputs.push_back(&output);
   }
 
   bool is_marked(ContextId context, const SecretSink& sink) {

@@ -101,6 +101,7 @@ struct StoredSecrets {
   std::vector<SecretOrigin> origins;  // also some that no finding names
   std::vector<StoredSecret> findings;
   std::vector<StayingSecret> staying;
+  std::vector<const OutputInfo*> reached_outputs;  // of the root, by a secret that is declared, indexed or only likely
   std::optional<DiagnosticNote> limit;  // the first that the search reached, and where: findings may be missing
 };
 
