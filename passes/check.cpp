@@ -70,7 +70,8 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     advise(program, facts->marks, options.schemas, sources, diags, options.runs_next);
     report_unused(program, diags);
   };
-  side_by_side(inst_count(program) >= kWorthAThread && !is_isolated() && std::thread::hardware_concurrency() > 1, marks,
+  const bool has_processor = options.threads != 1 && !is_isolated() && std::thread::hardware_concurrency() > 1;
+  side_by_side(has_processor && inst_count(program) >= kWorthAThread, marks,
                [&] { check_values(program, options, values); });
   for (size_t i = before; i < values.all().size(); ++i) {
     const Diagnostic& d = values.all()[i];

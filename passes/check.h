@@ -36,6 +36,7 @@ struct CheckOptions {
   EvalHost* decoded_files = nullptr;      // reads the files of `csvdecode` and `yamldecode`; null: they are not checked
   std::optional<Proof>* proof = nullptr;  // if not null, receives what becomes of each secret
   std::vector<OutsideRecipient> outside{};  // for that
+  unsigned threads = 0;                     // 0: one for each processor
 };
 
 struct CheckFacts {

@@ -95,6 +95,7 @@ void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   checks.schemas = schemas.get();
   checks.made_blocks = !options.planning;
   checks.runs_next = runs_next;
+  checks.threads = options.threads;
   checks.leaks = options.specification_leaks || !c.is_specification();
   if (options.read_files) checks.files = &files;
   checks.deprecations = options.deprecations;
