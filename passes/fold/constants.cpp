@@ -113,13 +113,13 @@ ModuleConstants::Outcome ModuleConstants::settle(InstId id, Result<Value> result
 }
 
 const ModuleConstants::Outcome& ModuleConstants::evaluate(InstId id) {
-  auto known = outcomes_.find(id);
-  return known != outcomes_.end() ? known->second : evaluate_again(id);
+  const Outcome* known = outcomes_.find(id);
+  return known != nullptr ? *known : evaluate_again(id);
 }
 
 const ModuleConstants::Outcome& ModuleConstants::evaluate_again(InstId id) {
   // Unknown is also what a value that waits for itself finds.
-  Outcome& entry = outcomes_.insert_or_assign(id, Outcome{Value::unknown(), nullptr, id}).first->second;
+  Outcome& entry = outcomes_.assign(id, Outcome{Value::unknown(), nullptr, id});
   if (body_.inst(id).domain.valid()) over_domains_.push_back(id);
   if (depth_ >= kMaxDepth || budget_.steps == 0) return entry;
   --budget_.steps;
@@ -301,11 +301,12 @@ Result<Value> ModuleConstants::apply(InstId id, std::vector<Value> operands) {
     case OpKind::Tuple:
       return make_tuple(std::move(operands));
     case OpKind::Object: {
-      std::vector<std::pair<Value, Value>> entries;
+      std::vector<std::pair<Str, Value>> entries;
+      entries.reserve(operands.size());
       std::span<const NameId> names = body_.fields(id);
       for (size_t n = 0; n < operands.size(); ++n)
-        entries.emplace_back(Value::string(program_.text(names[n])), std::move(operands[n]));
-      return make_object(std::move(entries));
+        entries.emplace_back(Str(program_.text(names[n])), std::move(operands[n]));
+      return within_limits(Value::object(std::move(entries)));
     }
     case OpKind::ObjectKeyed: {
       std::vector<std::pair<Value, Value>> entries;

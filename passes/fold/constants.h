@@ -6,12 +6,12 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <unordered_map>
 #include <vector>
 
 #include "ir/eval/operators.h"
 #include "ir/functions/functions.h"
 #include "ir/program/program.h"
+#include "passes/fold/inst_table.h"
 
 namespace pravo::passes {
 
@@ -57,7 +57,7 @@ class ModuleConstants {
   void read_files(EvalHost* files) { files_ = files; }
   // Also in the modules that this one calls. It may be null.
   void mark_secrets(SecretMarker* marker) { marker_ = marker; }
-  void assume(InstId id, Value value) { outcomes_.insert_or_assign(id, Outcome{std::move(value), nullptr, id}); }
+  void assume(InstId id, Value value) { outcomes_.assign(id, Outcome{std::move(value), nullptr, id}); }
   void forget(InstId id) { outcomes_.erase(id); }
 
   // Looks at one element: until release(), evaluate() also answers for what is in the region of this loop, or over the
@@ -97,7 +97,7 @@ class ModuleConstants {
   const ModuleCallInfo* call_ = nullptr;
   SecretMarker* marker_ = nullptr;
   const std::map<NameId, Value>* given_ = nullptr;
-  std::unordered_map<InstId, Outcome> outcomes_;  // those of a region are of its last round
+  InstTable<Outcome> outcomes_;  // those of a region are of its last round
   std::vector<Loop> loops_;
   std::vector<InstId> over_domains_;  // those of `outcomes_` that are over a domain
   RefusingHost host_;
