@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringMap.h>
 
 #include "ir/schema/index_text.h"
 
@@ -44,7 +45,11 @@ constexpr IndexedProvider kIndexedNames[] = {
 #undef PRAVO_INDEXED_RELEASE
 
 std::optional<IndexedBody> body_with_key(const IndexedProvider& provider, std::string_view key) {
-  const std::optional<std::string_view> line = find_index_line(provider.text, key);
+  // A search takes twenty reads that are far apart, and a repository asks for the same few types again and again.
+  thread_local std::array<llvm::StringMap<std::optional<std::string_view>>, std::size(kIndexedNames)> found;
+  const auto [at, fresh] = found[static_cast<size_t>(&provider - kIndexedNames)].try_emplace(key);
+  if (fresh) at->second = find_index_line(provider.text, key);
+  const std::optional<std::string_view> line = at->second;
   return line ? std::optional(IndexedBody(provider, *line)) : std::nullopt;
 }
 

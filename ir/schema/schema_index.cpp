@@ -116,8 +116,10 @@ std::string indexed_release(std::string_view address) {
 }
 
 const ProviderSchema* IndexedSchemas::find(std::string_view address) {
-  const ProviderSchema* own = first_ == nullptr ? nullptr : first_->find(address);
-  return own != nullptr ? own : find_indexed_provider(address);
+  const auto [at, fresh] = found_.try_emplace(address, nullptr);
+  if (fresh && first_ != nullptr) at->second = first_->find(address);
+  if (fresh && at->second == nullptr) at->second = find_indexed_provider(address);
+  return at->second;
 }
 
 std::string IndexedSchemas::release(std::string_view address) const {

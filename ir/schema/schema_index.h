@@ -8,6 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include <llvm/ADT/StringMap.h>
+
 #include "ir/schema/schema.h"
 
 namespace pravo {
@@ -29,6 +31,7 @@ class IndexedSchemas : public SchemaSource {
 
  private:
   SchemaSource* first_;
+  llvm::StringMap<const ProviderSchema*> found_;  // the passes ask for each block
 };
 
 }  // namespace pravo

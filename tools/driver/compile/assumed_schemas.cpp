@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include <llvm/ADT/StringMap.h>
+
 #include "ir/base/version.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/diagnostics/load.h"
@@ -39,11 +41,8 @@ class AssumedSchemas : public UninstalledSchemas {
       : exact_(exact), compilation_(compilation), directory_(std::move(directory)) {}
 
   const ProviderSchema* find(std::string_view address) override {
-    if (const ProviderSchema* schema = exact_.find(address)) return schema;
-    const builtin::OwnProvider* own = builtin::find_own_provider(address);
-    if (own == nullptr) return nullptr;
-    const auto [at, fresh] = assumed_.try_emplace(own, nullptr);
-    if (fresh && may_use_major_version(*own)) at->second = own_provider_schema(address);
+    const auto [at, fresh] = schemas_.try_emplace(address, nullptr);
+    if (fresh) at->second = look_up(address);
     return at->second;
   }
 
@@ -59,6 +58,12 @@ class AssumedSchemas : public UninstalledSchemas {
   }
 
  private:
+  const ProviderSchema* look_up(std::string_view address) const {
+    if (const ProviderSchema* schema = exact_.find(address)) return schema;
+    const builtin::OwnProvider* own = builtin::find_own_provider(address);
+    return own != nullptr && may_use_major_version(*own) ? own_provider_schema(address) : nullptr;
+  }
+
   bool may_use_major_version(const builtin::OwnProvider& own) const {
     const std::string address = own.address(compilation_.dialect.dialect);
     const Version ours = parse_version(own.version).value_or(Version());
@@ -75,7 +80,7 @@ class AssumedSchemas : public UninstalledSchemas {
   SchemaSource& exact_;
   const Compilation& compilation_;
   std::string directory_;
-  std::map<const builtin::OwnProvider*, const ProviderSchema*> assumed_;
+  llvm::StringMap<const ProviderSchema*> schemas_;
   std::map<std::string, std::optional<IndexMatch>, std::less<>> matches_;
 };
 
