@@ -128,6 +128,8 @@ struct KeySetOrder {
 // Returns the value of an instruction with further marks. A variable and an output have no operands.
 using ValueMarker = std::function<Value(const ModuleBody&, InstId, ValueRefs operands, const Value&)>;
 
+using BodyLayouts = std::vector<std::unique_ptr<BodyLayout>>;  // by ModuleId, made when first needed
+
 struct InterpreterOptions {
   std::vector<RootInput> inputs;      // variables without one have their default, or are null
   std::string workspace = "default";  // empty: unknown
@@ -139,6 +141,8 @@ struct InterpreterOptions {
   // Values that a plan knows may be unknown, also in their types, and nothing fails because of that. An expansion of
   // unknown size is open and has no row. Evaluation ends when the host has no steps left.
   bool partial = false;
+  // For interpreters of one program that follow each other. Null: this one has its own.
+  BodyLayouts* layouts = nullptr;
   MarkOracle* oracle = nullptr;
   QuirkReporter* quirks = nullptr;  // null: they go to the call that renders this template, if there is one
   // For an evaluation that only decides what is shown. A sensitive collection then expands like any other. May be
@@ -255,7 +259,8 @@ class Interpreter {
   EffectSource& effects_;
   EvalHost& host_;
   InterpreterOptions options_;
-  std::vector<std::unique_ptr<BodyLayout>> layouts_;  // by ModuleId, made when first needed
+  BodyLayouts own_layouts_;
+  BodyLayouts& layouts_ = options_.layouts != nullptr ? *options_.layouts : own_layouts_;
   std::vector<std::unique_ptr<ModuleInstance>> modules_;
   struct Place {
     ModuleInstance* module;

@@ -33,6 +33,7 @@ PartialInterpreter::PartialInterpreter(PartialRoot& root, InterpreterOptions opt
 
 InterpreterOptions PartialInterpreter::completed(InterpreterOptions options) {
   options.partial = true;
+  options.layouts = &root_.layouts;
   options.root_directory = root_.modules.body(0).directory;
   options.working_directory = root_.directory;
   options.mark_value = root_.marker;

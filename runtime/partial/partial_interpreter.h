@@ -17,6 +17,7 @@ struct PartialRoot {
 
   passes::StaticModules modules;
   ConfiguredObjects objects;
+  BodyLayouts layouts;
   EvalHost& files;
   std::string directory;
   ValueMarker marker;           // see InterpreterOptions::mark_value
