@@ -26,6 +26,15 @@ bool compares_instances(const BoundRule& rule) {
          (rule->kind == RuleKind::MustNotConflict || rule->kind == RuleKind::MustBeWithin);
 }
 
+bool reads_only_value(const RuleExpression& expression) {
+  if (!expression) return true;
+  const ModuleBody& body = expression.program->body(ModuleId(0));
+  return std::ranges::none_of(body.variables, [&](const VariableInfo& variable) {
+    return expression.program->text(variable.name) != "value" &&
+           std::ranges::contains(body.operand_pool, variable.inst.index);
+  });
+}
+
 // `aws_vpc.main.id`; empty if the origin is not the id of an instance.
 std::string attribute_address(const runtime::ValuePlace& origin) {
   const OpKind kind = origin.inst().kind;
@@ -125,10 +134,14 @@ void OfflineRules::check_alone(const runtime::EvaluatedInstance& instance, const
       const Value result = Scope(subject, target.value).boolean(expression);
       return result.kind() == ValueKind::Bool && result.as_bool() == wanted;
     };
+    if (rule->kind == RuleKind::MustHold && has_passed(*rule.rule, target.value)) continue;
     if (rule->when && !gives(rule->when, true)) continue;
     const Finding finding{rule, subject, instance.address, target.value, argument_range(instance, *rule.target)};
     if (rule->kind == RuleKind::MustHold) {
-      if (gives(rule->condition, false)) findings_.push_back(finding.condition_failed());
+      if (gives(rule->condition, false))
+        findings_.push_back(finding.condition_failed());
+      else
+        note_passed(*rule.rule, target.value);
     } else if (std::optional<Diagnostic> malformed = finding.malformed_policy()) {
       // Several resources may share one document.
       const runtime::ValuePlace origin = find_origin(instance.place->attribute(rule.target->path.front()));
@@ -138,6 +151,16 @@ void OfflineRules::check_alone(const runtime::EvaluatedInstance& instance, const
       findings_.push_back(std::move(*malformed));
     }
   }
+}
+
+bool OfflineRules::has_passed(const PreflightRule& rule, const Value& value) const {
+  const auto texts = passed_.find(&rule);
+  return texts != passed_.end() && value.kind() == ValueKind::String && texts->second.contains(value.as_string());
+}
+
+void OfflineRules::note_passed(const PreflightRule& rule, const Value& value) {
+  if (value.kind() == ValueKind::String && !any(value.marks()) && reads_only_value(rule.condition))
+    passed_[&rule].insert(value.as_string());
 }
 
 void OfflineRules::keep_for_comparison(const runtime::EvaluatedInstance& instance, const TypeRules& rules) {

@@ -2,7 +2,10 @@
 // would. A user's rule may read what only the provider fills in, so it waits for the plan.
 #pragma once
 
+#include <map>
 #include <vector>
+
+#include <llvm/ADT/StringSet.h>
 
 #include "runtime/interp/evaluated_instance.h"
 #include "runtime/preflight/findings.h"
@@ -35,6 +38,8 @@ class OfflineRules {
 
   const TypeRules* rules_of(const ResourceInfo& info);
   void check_alone(const runtime::EvaluatedInstance& instance, const TypeRules& rules, const BoundRule& rule);
+  bool has_passed(const PreflightRule& rule, const Value& value) const;
+  void note_passed(const PreflightRule& rule, const Value& value);
   void keep_for_comparison(const runtime::EvaluatedInstance& instance, const TypeRules& rules);
   void compare(const Comparison& one, ObjectIndex& index);
   bool has_only_own_ranges(const PreflightRule& rule) const;
@@ -47,6 +52,8 @@ class OfflineRules {
   RivalBlocks rivals_{book_, program_, RivalBlocks::Owners::All};
   std::vector<runtime::InstanceChange> creates_;
   std::vector<Comparison> comparisons_;
+  // Instances and environments repeat their texts, and most conditions look at nothing else.
+  std::map<const PreflightRule*, llvm::StringSet<>> passed_;
   std::vector<Diagnostic> findings_;
   bool is_complete_ = true;
 };

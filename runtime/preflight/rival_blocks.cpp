@@ -44,10 +44,13 @@ std::string_view RivalBlocks::id_argument(const runtime::ValuePlace& resource) {
   const ResourceInfo& info = resource.module->body().resources[resource.inst().payload];
   const BoundRule* rule = book_.of(nullptr, program_.text(info.type)).unique();
   if (rule == nullptr || !(*rule)->import_id || rule->target->path.size() != 1) return {};
-  const Value name = Value::string("name");
-  const Subject subject{nullptr, Value::object(unset_arguments(*rule->rule))};
-  if (!Scope(subject, name).string((*rule)->import_id).equals_raw(name)) return {};
-  return rule->target->path.front();
+  const auto [is_id, fresh] = gives_id_.try_emplace(rule);
+  if (fresh) {
+    const Value name = Value::string("name");
+    const Subject subject{nullptr, Value::object(unset_arguments(*rule->rule))};
+    is_id->second = Scope(subject, name).string((*rule)->import_id).equals_raw(name);
+  }
+  return is_id->second ? rule->target->path.front() : std::string_view();
 }
 
 // A word for an unknown value, equal for values of one origin. Two resources never have the same id or ARN.

@@ -43,6 +43,7 @@ class RivalBlocks {
   const Program& program_;
   const Owners which_;
   bool has_owners_ = false;
+  std::map<const BoundRule*, bool> gives_id_;  // whether the argument of a `must_not_exist` rule is the id
   std::vector<Block> adders_;
   std::map<std::vector<size_t>, std::multimap<Claim, Block>> owners_;  // by the positions of their claims
 };

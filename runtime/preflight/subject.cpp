@@ -142,13 +142,10 @@ Value Scope::evaluate(const RuleExpression& expression, const Value& variables) 
 }
 
 Value Scope::evaluate(const RuleExpression& expression) {
-  return evaluate(expression, Value::object({{Str("value"), value_},
-                                             {Str("new"), subject_.planned},
-                                             {Str("self"), subject_.planned},
-                                             {Str("old"), subject_.prior},
-                                             {Str("action"), Value::string(subject_.action)},
-                                             {Str("provider"), subject_.provider},
-                                             {Str("found"), found_}}));
+  thread_local const KeySet kNames(
+      {Str("action"), Str("found"), Str("new"), Str("old"), Str("provider"), Str("self"), Str("value")});
+  return evaluate(expression, Value::object(kNames, {Value::string(subject_.action), found_, subject_.planned,
+                                                     subject_.prior, subject_.provider, subject_.planned, value_}));
 }
 
 Value Scope::typed(const RuleExpression& expression, const Type& type) {
