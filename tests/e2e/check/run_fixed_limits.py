@@ -86,6 +86,14 @@ class FixedLimits(ProjectCase):
         self.assertEqual(self.refused("azurerm_windows_virtual_machine", {"name": "a" * 16, "computer_name": "a"}), [])
         self.assertEqual(self.refused("aws_route53_record", {"type": "CNAME", "records": ["a" * 256]}), [])
 
+    def test_a_repeated_text_is_judged_by_each_instance_and_rule(self):
+        records = {"a": ["CNAME", "a" * 256], "b": ["TXT", "a"], "c": ["TXT", "a" * 256], "d": ["TXT", "a"]}
+        finding, = self.refused("aws_route53_record",
+                                {"for_each": records, "type": "${each.value[0]}", "records": ["${each.value[1]}"]})
+        self.assertIn('aws_route53_record.a["c"]', finding["summary"])
+        self.write('resource "aws_ssm_parameter" "a" {\n  tier = "Standard"\n  value = "%s"\n}\n' % ("a" * 256))
+        self.assertEqual(len(self.refused("aws_route53_record", {"type": "TXT", "records": ["a" * 256]})), 1)
+
     def test_a_policy_that_is_not_json(self):
         finding, = self.refused("aws_iam_policy", {"policy": json.dumps(POLICY, indent=1)[:-2] + ",\n}"})
         self.assertIn("it is not JSON", finding["summary"])
