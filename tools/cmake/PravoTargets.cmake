@@ -40,17 +40,13 @@ function(pravo_own_target target)
   endif()
 endfunction()
 
-if(PRAVO_BATCH GREATER 1)
+# Clang's precompiled header is valid only in its own checkout, so ccache would find no object of another.
+if(PRAVO_BATCH GREATER 1 AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_library(pravo_pch OBJECT "${PRAVO_GENERATED_DIR}/empty.cpp")
   pravo_own_target(pravo_pch NO_PCH)
   target_link_libraries(pravo_pch PRIVATE pravo::llvm pravo::fmt)
-  # CMake writes the name into a header, and with an absolute one ccache finds no object of another checkout. Clang's
-  # precompiled header is valid only in its own checkout, so there it must not be found.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    target_precompile_headers(pravo_pch PRIVATE [["tools/cmake/precompiled.h"]])
-  else()
-    target_precompile_headers(pravo_pch PRIVATE "${PROJECT_SOURCE_DIR}/tools/cmake/precompiled.h")
-  endif()
+  # CMake writes the name into a header, and with an absolute one ccache finds no object of another checkout.
+  target_precompile_headers(pravo_pch PRIVATE [["tools/cmake/precompiled.h"]])
 endif()
 
 # pravo_batches(VARIABLE NAME) replaces a library's sources by files that include up to PRAVO_BATCH of them each. Most of

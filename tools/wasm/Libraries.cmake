@@ -1,5 +1,6 @@
 # The pravo:: targets of PravoDependencies.cmake that the static half needs, built from what sources.py has unpacked.
 enable_language(C)
+set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
 set(sources "${PROJECT_BINARY_DIR}/sources")
 
 # wasm_library(NAME [INCLUDE folders...] [SOURCES patterns...] [DEFINE macros...] [LINK targets...])
@@ -72,19 +73,23 @@ set(openssl_left_out afalgeng aria asm async autoload-config bf blake2 camellia 
   dso ec2m engine err idea legacy md4 mdc2 module ocb ocsp poly1305 rc2 rc4 rmd160 secure-memory seed shared siphash siv sm2 sm3
   sm4 sock srp tests threads ts ui-console whirlpool)
 list(TRANSFORM openssl_left_out PREPEND no-)
+list(JOIN CMAKE_C_COMPILER_LAUNCHER " " launcher)
 # Clang alone starts several times as fast as emcc.
 add_custom_command(
   OUTPUT "${openssl}/include/openssl/opensslv.h"
   COMMAND perl Configure linux-generic32 ${openssl_left_out} --with-rand-seed=getrandom -Os -w -fvisibility=hidden
-    "CC=clang --target=wasm32-unknown-emscripten --sysroot=${EMSCRIPTEN_SYSROOT}" AR=llvm-ar RANLIB=llvm-ranlib > configure.log
+    "CC=${launcher} clang --target=wasm32-unknown-emscripten --sysroot=${EMSCRIPTEN_SYSROOT}"
+    AR=llvm-ar RANLIB=llvm-ranlib > configure.log
   COMMAND make -s build_generated
   WORKING_DIRECTORY "${openssl}"
   COMMENT "Configuring OpenSSL"
   VERBATIM)
 add_custom_target(wasm_openssl_headers DEPENDS "${openssl}/include/openssl/opensslv.h")
+# Ninja starts this last, when the other cores would be idle.
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
 add_custom_command(
   OUTPUT "${openssl}/libcrypto.a"
-  COMMAND make -s libcrypto.a
+  COMMAND make -s -j${cores} libcrypto.a
   DEPENDS wasm_openssl_headers
   WORKING_DIRECTORY "${openssl}"
   COMMENT "Building OpenSSL"
