@@ -2,6 +2,7 @@
 #include "tools/pravoc/program.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <optional>
 #include <string>
@@ -87,41 +88,44 @@ std::string fault_of_write_only_key() {
                      runtime::kWriteOnlyKeyVariable, kShortest);
 }
 
-void add_all_commands(CLI::App& app, Session& session) {
-  add_check_command(app, session);
-  add_affected_command(app, session);
-  add_discover_command(app, session);
-  add_drift_command(app, session);
-  add_audit_command(app, session);
-  add_init_command(app, session);
-  add_get_command(app, session);
-  add_validate_command(app, session);
-  add_test_command(app, session);
-  add_fmt_command(app, session);
-  add_providers_commands(app, session);
-  add_modules_command(app, session);
-  add_run_commands(app, session);
-  add_compare_command(app, session);
-  add_show_commands(app, session);
-  add_graph_command(app, session);
-  add_state_commands(app, session);
-  add_taint_commands(app, session);
-  add_workspace_commands(app, session);
-  add_unlock_command(app, session);
-  add_console_command(app, session);
-  add_eval_command(app, session);
-  add_cue_commands(app, session);
-  add_type_schema_command(app, session);
-  add_functions_command(app, session);
-  add_ir_command(app, session);
-  add_explain_command(app, session);
-  add_lsp_command(app, session);
-  add_version_command(app, session);
-  for (const char* name : {"output", "show", "state", "taint", "untaint", "force-unlock"})
-    add_workspace_tag_option(*app.get_subcommand(name), session.tags);
+// Commands that are declared together.
+struct CommandGroup {
+  std::array<std::string_view, 2> names;
+  void (*add)(CLI::App&, Session&);
+};
 
-  app.add_subcommand("help", "Show help for a command, for example `pravoc help plan`");
-}
+// In the order of the help.
+constexpr auto kCommandGroups = std::to_array<CommandGroup>({
+    {{"check"}, add_check_command},
+    {{"affected"}, add_affected_command},
+    {{"discover"}, add_discover_command},
+    {{"drift"}, add_drift_command},
+    {{"audit"}, add_audit_command},
+    {{"init"}, add_init_command},
+    {{"get"}, add_get_command},
+    {{"validate"}, add_validate_command},
+    {{"test"}, add_test_command},
+    {{"fmt"}, add_fmt_command},
+    {{"providers"}, add_providers_commands},
+    {{"modules"}, add_modules_command},
+    {{}, [](CLI::App& app, Session& session) { add_run_commands(app, session); }},
+    {{"compare"}, add_compare_command},
+    {{"show", "output"}, add_show_commands},
+    {{"graph"}, add_graph_command},
+    {{"state"}, add_state_commands},
+    {{"taint", "untaint"}, add_taint_commands},
+    {{"workspace"}, add_workspace_commands},
+    {{"force-unlock"}, add_unlock_command},
+    {{"console"}, add_console_command},
+    {{"eval"}, add_eval_command},
+    {{"cue"}, add_cue_commands},
+    {{"schema"}, add_type_schema_command},
+    {{"functions", "metadata"}, add_functions_command},
+    {{"ir"}, add_ir_command},
+    {{"explain"}, add_explain_command},
+    {{"lsp"}, add_lsp_command},
+    {{"version"}, add_version_command},
+});
 
 class AllCommands : public CommandSet {
  public:
@@ -129,10 +133,20 @@ class AllCommands : public CommandSet {
 
   void add_commands(CLI::App& app, Session& session, std::string_view first) override {
     // Declaring the options of all commands takes as long as a small plan.
-    if (is_run_command(first))
+    const auto* const named = std::ranges::find_if(kCommandGroups, [&](const CommandGroup& group) {
+      return !first.empty() && std::ranges::contains(group.names, first);
+    });
+    if (is_run_command(first)) {
       add_run_commands(app, session, first);
-    else
-      add_all_commands(app, session);
+    } else if (named != kCommandGroups.end()) {
+      named->add(app, session);
+    } else {
+      for (const CommandGroup& group : kCommandGroups) group.add(app, session);
+      app.add_subcommand("help", "Show help for a command, for example `pravoc help plan`");
+    }
+    constexpr std::array kTagged{"output", "show", "state", "taint", "untaint", "force-unlock"};
+    for (CLI::App* command : app.get_subcommands({}))
+      if (std::ranges::contains(kTagged, command->get_name())) add_workspace_tag_option(*command, session.tags);
   }
 
   void add_last_options(CLI::App& app, Session& session) override { json_into_.emplace(app, session); }
