@@ -54,7 +54,10 @@ class Target:
 
     def library_owners(self, sonames: list[str]) -> dict[pathlib.Path, str]:
         """dpkg knows some libraries under /lib and some under /usr/lib, and /usr/lib32 may hold namesakes."""
-        return self.owners(*(f"*/lib/{self.triplet}/{soname}" for soname in sonames))
+        # dpkg matches each pattern with every installed file.
+        found = {path.name: (path, package) for path, package in self.owners(f"*/lib/{self.triplet}/*.so*").items()
+                 if path.parent.name == self.triplet}
+        return dict(found[soname] for soname in sonames)
 
     def copy_notice(self, package: str, docs: pathlib.Path) -> None:
         """A sysroot lacks the scripts that the build embeds."""
