@@ -17,10 +17,10 @@ def wait_until(condition, what, pause=0.02):
 
 def read_until(pipe, text):
     """Returns what was read. It bypasses the pipe's buffer, so that `communicate` gets all the rest."""
-    seen = b""
-    while text.encode() not in seen:
+    seen = bytearray()
+    while not seen.endswith(text.encode()):
         more = select.select([pipe], [], [], PATIENCE)[0] and os.read(pipe.fileno(), 1)
-        assert more, f"{text!r} did not follow {seen!r}"
+        assert more, f"{text!r} did not follow {bytes(seen)!r}"
         seen += more
     return seen.decode()
 

@@ -1,4 +1,5 @@
 """What the checks share: the files of the repository and C++ text without comments and literals."""
+import functools
 import os
 import pathlib
 import re
@@ -43,6 +44,7 @@ _TOKEN = re.compile(
 )
 
 
+@functools.cache
 def code_only(text, keep_strings=False):
     """C++ text with comments, and unless kept also literals, blanked out. Line numbers stay."""
 

@@ -152,8 +152,13 @@ class Watch:
         self.directory = directory
         self.canaries = canaries
         self.runs = 0
+        self.searched = set()
 
     def search(self, what, data):
+        # Most files are the same after each run.
+        if data in self.searched:
+            return
+        self.searched.add(data)
         for door, pieces in self.canaries.items():
             hit = next((piece for piece in pieces if piece in data), None)
             expect(f"{what} holds nothing of the secret that came by {door}", hit is None, "it does")
