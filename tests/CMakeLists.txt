@@ -1,10 +1,8 @@
 # Unit tests lie beside what they test, as X_test.cpp; tests/ holds those that need more than one layer, and the
 # runners that drive the program. Both are found by name.
 
-find_package(Python3 COMPONENTS Interpreter REQUIRED)
-# A version manager's wrapper takes longer to start than many tests take to run.
-execute_process(COMMAND "${Python3_EXECUTABLE}" -c "import sys; print(sys.executable, end='')"
-  OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
+# Only the system's Python has the modules that tools/dev installs. A version manager's is also much slower.
+set(Python3_EXECUTABLE /usr/bin/python3)
 
 cmake_path(REPLACE_FILENAME PROJECT_BINARY_DIR wasm/bin/pravoc.js OUTPUT_VARIABLE wasm_program)
 set(test_environment
