@@ -18,6 +18,8 @@ set(test_environment
   "ASAN_OPTIONS=detect_stack_use_after_return=1"
   "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/support"
   "PYTHONDONTWRITEBYTECODE=1"
+  # The peers are short-lived Go programs, in which the collector has little to gain.
+  "GOGC=400"
   # What the machine's user has configured for Terraform is no part of a test.
   "TF_CLI_CONFIG_FILE=/dev/null")
 # For running a script by hand, with arguments.

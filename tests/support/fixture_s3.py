@@ -4,6 +4,7 @@ import os
 import secrets
 import socket
 
+import aws_server
 import peers
 import servers
 from ports import reserved_port
@@ -25,7 +26,7 @@ class Moto(servers.Server):
         self.port = reserved_port()
 
     def command(self):
-        self.environment["AWS_EC2_METADATA_DISABLED"] = "true"
+        self.environment |= {"AWS_EC2_METADATA_DISABLED": "true", "PYTHONPATH": str(aws_server.SITE)}
         return [self.program, "-H", servers.HOST, "-p", str(self.port)]
 
     def ready(self):

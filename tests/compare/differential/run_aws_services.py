@@ -105,8 +105,7 @@ class Run:
         settings.write_text(f'provider_installation {{\n  filesystem_mirror {{\n    path = "{plugin_mirror()}"\n  }}\n}}\n')
         self.environment = {k: v for k, v in os.environ.items() if not k.startswith(("TF_", "AWS_"))} | {
             "TF_CLI_CONFIG_FILE": str(settings), "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1",
-            "TF_VAR_endpoint": server.url, "AWS_EC2_METADATA_DISABLED": "true",
-            "GOGC": "400"}  # the schemas are large: fewer collections
+            "TF_VAR_endpoint": server.url, "AWS_EC2_METADATA_DISABLED": "true"}
         self.names = Names()
         self.documents = {}
         self.seconds = {}

@@ -36,7 +36,7 @@ def run_batch(arguments, indexes):
     program = peers.find("terraform-1.15") if arguments.recorded else peers.program("terraform-1.15")
     with tempfile.TemporaryDirectory() as scratch, contextlib.closing(HoldingProxy({sim.ADDRESS: provider})) as proxy:
         # Terraform otherwise spends much of its short life on collecting garbage.
-        environment = peers.environment() | {"PRAVO_CACHE_DIR": f"{scratch}/cache", "GOGC": "300", "GOMAXPROCS": "1"}
+        environment = peers.environment() | {"PRAVO_CACHE_DIR": f"{scratch}/cache", "GOMAXPROCS": "1"}
         settings = Settings(arguments.pravoc, program, environment, timeout=120)
         batch = Batch(arguments, indexes, pathlib.Path(scratch, "root"), provider)
         terraform, pravoc = (Runner(each, batch.directory, proxy, settings) for each in (program, arguments.pravoc))

@@ -69,7 +69,7 @@ def check_collector(base):
     program.write_text(f'#!/bin/sh\nprintf %s "$GOGC" >{place.path}/seen\nexec {PLUGIN}\n')
     place.run("init", "-upgrade")
     for variables, wanted in (({}, "200"), ({"GOGC": "50"}, "50"), ({"GOMEMLIMIT": "1GiB"}, "")):
-        answer = place.run("plan", **variables)
+        answer = place.run("plan", **{"GOGC": ""} | variables)
         expect(f"GOGC with {variables}", answer.returncode == 0 and (place.path / "seen").read_text() == wanted, answer)
 
 

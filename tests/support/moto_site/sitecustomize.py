@@ -3,6 +3,7 @@
 On a loaded machine, the AWS provider sometimes drops a reply whose body comes after its headers, and repeats the
 request. moto has carried it out already, so a second create or revoke fails.
 """
+import gc
 from http.server import BaseHTTPRequestHandler
 
 
@@ -13,3 +14,5 @@ def continue_at_once(handler):
 
 BaseHTTPRequestHandler.wbufsize = 1 << 20
 BaseHTTPRequestHandler.handle_expect_100 = continue_at_once
+# By default, a quarter of moto's time goes into walking the tables that it loads at its start.
+gc.set_threshold(200_000, 50, 100)

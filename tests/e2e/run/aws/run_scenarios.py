@@ -98,9 +98,8 @@ def run_step(what, project, step):
 
 def run_scenario(base, mirror, server, name):
     scenario = json.loads((HERE / name / "scenario.json").read_text())
-    # The provider's schema is large: with GOGC it collects garbage less often.
     project = Project(f"{base}/{name}", environment=peers.environment() | {
-        "TF_VAR_endpoint": server.url, "AWS_ENDPOINT_URL": server.url, "TF_IN_AUTOMATION": "1", "GOGC": "400",
+        "TF_VAR_endpoint": server.url, "AWS_ENDPOINT_URL": server.url, "TF_IN_AUTOMATION": "1",
         "AWS_CONFIG_FILE": os.devnull, "AWS_SHARED_CREDENTIALS_FILE": os.devnull})
     shutil.copy(HERE / "providers.tf", project.path)
     cloud = Cloud(server.url, project)
