@@ -155,10 +155,10 @@ class Watch:
         self.searched = set()
 
     def search(self, what, data):
-        # Most files are the same after each run.
-        if data in self.searched:
-            return
-        self.searched.add(data)
+        # Each run writes and leaves mostly the same megabytes. No secret has a line break.
+        lines = set(data.split(b"\n")) - self.searched
+        self.searched |= lines
+        data = b"\n".join(lines)
         for door, pieces in self.canaries.items():
             hit = next((piece for piece in pieces if piece in data), None)
             expect(f"{what} holds nothing of the secret that came by {door}", hit is None, "it does")
