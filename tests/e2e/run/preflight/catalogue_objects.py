@@ -36,7 +36,8 @@ def create_network(ec2):
 
 def create_rest_api(gateway):
     api = gateway.create_rest_api(name="parent")
-    method = {"restApiId": api["id"], "resourceId": api["rootResourceId"], "httpMethod": "GET"}
+    [root] = gateway.get_resources(restApiId=api["id"])["items"]
+    method = {"restApiId": api["id"], "resourceId": root["id"], "httpMethod": "GET"}
     gateway.put_method(**method, authorizationType="NONE")
     gateway.put_integration(**method, type="MOCK")
     return {"rest_api": api["id"], "deployment": gateway.create_deployment(restApiId=api["id"])["id"]}
