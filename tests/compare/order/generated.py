@@ -35,7 +35,7 @@ def run_batch(arguments, indexes):
     provider, intended = sim.Sim(), {}
     program = peers.find("terraform-1.15") if arguments.recorded else peers.program("terraform-1.15")
     with tempfile.TemporaryDirectory() as scratch, contextlib.closing(HoldingProxy({sim.ADDRESS: provider})) as proxy:
-        # Terraform otherwise spends much of its short life on collecting garbage.
+        # Terraform's life is too short to gain from more threads.
         environment = peers.environment() | {"PRAVO_CACHE_DIR": f"{scratch}/cache", "GOMAXPROCS": "1"}
         settings = Settings(arguments.pravoc, program, environment, timeout=120)
         batch = Batch(arguments, indexes, pathlib.Path(scratch, "root"), provider)
