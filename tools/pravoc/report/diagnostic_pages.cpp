@@ -8,8 +8,9 @@ namespace pravo::cli {
 
 namespace {
 
+// Counting the letters of all pages would exceed Clang's limit on the steps of a constant.
 constexpr DiagnosticPage kPages[] = {
-#define PRAVO_DIAGNOSTIC_PAGE(id, text) {id, text},
+#define PRAVO_DIAGNOSTIC_PAGE(id, text) {id, {text, sizeof(text) - 1}},
 #include "diagnostic_pages.inc"
 #undef PRAVO_DIAGNOSTIC_PAGE
     {"", ""}};
