@@ -154,14 +154,16 @@ class Watch:
         self.runs = 0
         self.searched = set()
 
-    def search(self, what, data):
+    def new_leaks(self, data):
         # Each run writes and leaves mostly the same megabytes. No secret has a line break.
         lines = set(data.split(b"\n")) - self.searched
         self.searched |= lines
         data = b"\n".join(lines)
-        for door, pieces in self.canaries.items():
-            hit = next((piece for piece in pieces if piece in data), None)
-            expect(f"{what} holds nothing of the secret that came by {door}", hit is None, "it does")
+        return [door for door, pieces in self.canaries.items() if any(piece in data for piece in pieces)]
+
+    def search(self, what, data):
+        doors = self.new_leaks(data)
+        expect(f"{what} holds nothing of a secret", not doors, f"it holds those that came by {doors}")
 
     def run(self, what, *arguments, environment=(), stop=None, status=None):
         self.runs += 1
@@ -322,11 +324,20 @@ def faulty_configurations(place):
     place.run("a function that fails", "plan", *place.given, status=1)
 
 
+def planted_secrets(place):
+    """The search finds each form of a secret, also in a line that was clean before."""
+    watch, secret = Watch(place.root, place.watch.canaries), place.doors["file"].encode()
+    expect("a clean text has no leak", watch.new_leaks(b"one\ntwo\n") == [], "it has")
+    for form in (secret, secret.hex().encode(), base64.b64encode(secret)):
+        expect("a planted secret is found", watch.new_leaks(b"one\ntwo" + form + b"\n") == ["file"], "it is not")
+
+
 def everything(name):
     if not shutil.which("strace"):
         print("skipped: strace is not here to watch")
         return
     place = Place(name)
+    planted_secrets(place)
     good_runs(place)
     errors(place)
     ends(place)
