@@ -29,11 +29,6 @@ bool LockableFile::try_lock(LockMode mode) {
   return set_file_lock(file_.get(), mode == LockMode::Shared ? F_RDLCK : F_WRLCK);
 }
 
-void LockableFile::carry_over(WriteOptions& options) {
-  options.prepare = [](int fd) { return set_file_lock(fd, F_WRLCK); };
-  options.keep = &file_;
-}
-
 void LockableFile::reset() {
   // Closing is not enough: a child that another thread is starting has a copy of the descriptor, which keeps the lock.
   if (valid()) set_file_lock(file_.get(), F_UNLCK);

@@ -25,8 +25,6 @@ class LockableFile {
   int get() const { return file_.get(); }
   // Locks the whole file without waiting. Sets errno if it fails.
   bool try_lock(LockMode mode);
-  // Makes an atomic write lock the new file exclusively before the rename. This object then holds that file.
-  void carry_over(WriteOptions& options);
   // Unlocks and closes the file.
   void reset();
 

@@ -43,20 +43,12 @@ TEST_CASE("a starting child does not keep the lock of a state") {
   const testing::TempDirectory directory;
   const std::string path = directory.file("state");
   std::ofstream(path) << "old";
-  for (const bool is_replaced : {false, true}) {
-    LocalLock lock(path);
-    REQUIRE(lock.try_acquire({}).acquired);
-    if (is_replaced) {
-      WriteOptions options;
-      FileError error;
-      lock.carry_over(options);
-      REQUIRE(write_file_atomic(path, "new", options, error));
-    }
-    const StartingChild child;
-    CHECK_FALSE(LocalLock(path).try_acquire({}).acquired);
-    lock.release();
-    CHECK(LocalLock(path).try_acquire({}).acquired);
-  }
+  LocalLock lock(path);
+  REQUIRE(lock.try_acquire({}).acquired);
+  const StartingChild child;
+  CHECK_FALSE(LocalLock(path).try_acquire({}).acquired);
+  lock.release();
+  CHECK(LocalLock(path).try_acquire({}).acquired);
 }
 
 TEST_CASE("a starting child does not keep a journal alive") {

@@ -205,7 +205,7 @@ bool stream_file_atomic(const std::string& path, TextSource contents, const Writ
   errno = refused;
   if (refused != 0) return discard("write");
   if (options.durable && ::fsync(fd.get()) != 0) return discard("write");
-  if (options.prepare != nullptr && !options.prepare(fd.get())) return discard("lock");
+  if (options.prepare != nullptr && !options.prepare(fd.get())) return discard("set the mode of");
   if (::rename(name.c_str(), target.c_str()) != 0) {
     if (errno != EBUSY) return discard("replace");
     // The copy beside it is whole, should this be cut off half way.
@@ -214,7 +214,6 @@ bool stream_file_atomic(const std::string& path, TextSource contents, const Writ
     ::unlink(name.c_str());
     return written;
   }
-  if (options.keep != nullptr) *options.keep = std::move(fd);
   if (options.durable) sync_directory(directory_of(target));
   return true;
 }

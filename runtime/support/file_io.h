@@ -48,8 +48,6 @@ struct WriteOptions {
   bool durable = true;     // false: after a power failure it may be empty or gone, which costs nobody anything
   // Called with the new file's descriptor before it takes the place of the old one; false gives up.
   bool (*prepare)(int fd) = nullptr;
-  // Gets the descriptor of the new file once it is in place.
-  FileHandle* keep = nullptr;
 };
 
 // Replaces a file as a whole: writes a new one beside it, syncs, renames, syncs the directory. Symbolic links are

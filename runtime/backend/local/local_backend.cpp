@@ -5,6 +5,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/local/directory_backend.h"
 #include "runtime/backend/local/local_lock.h"
+#include "runtime/backend/local/state_file.h"
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/support/digest.h"
 
@@ -21,7 +22,8 @@ class LocalStore : public StateStore {
 
   std::optional<Document> read(Diagnostics& diags) override {
     FileError error;
-    std::optional<std::string> text = read_file(paths_.read, error);
+    if (is_written_in_place()) finish_state_write(paths_.write);
+    std::optional<std::string> text = read_state_file(paths_.read, error);
     if (error.code != 0) {
       diags.emit({}, diag::StateUnreadable, error.what);
       return std::nullopt;
@@ -46,16 +48,20 @@ class LocalStore : public StateStore {
   }
 
   void remove_temporary_files() override {
-    for (const std::string& path : {paths_.write, paths_.backup, lock_.info_path()}) remove_unfinished(path);
+    for (const std::string& path : {paths_.write, state_copy_path(paths_.write), paths_.backup, lock_.info_path()})
+      remove_unfinished(path);
   }
 
  private:
+  // Without the lock nobody waits for this run, and two writers in one file could mix their states.
+  bool is_written_in_place() const { return lock_.is_held() && !is_special_file(paths_.write); }
+
   // False, after an error, if another program wrote the file.
   bool is_unchanged(Diagnostics& diags) const {
     // A pipe or a device keeps nothing that could have changed, and reading it may never end.
     if (is_special_file(paths_.write)) return true;
     FileError error;
-    const std::string now = read_file(paths_.write, error).value_or("");
+    const std::string now = read_state_file(paths_.write, error).value_or("");
     if (error.code != 0) {
       diags.emit({}, diag::StateWriteFailed, error.what);
       return false;
@@ -73,7 +79,7 @@ class LocalStore : public StateStore {
     std::string overwritten;
     if (paths_.read != paths_.write) {
       if (written_digest_.empty() && !is_special_file(paths_.write))
-        overwritten = read_file(paths_.write, error).value_or("");
+        overwritten = read_state_file(paths_.write, error).value_or("");
       previous = overwritten.empty() ? nullptr : &overwritten;
     }
     if (previous == nullptr) return error.code == 0;
@@ -85,11 +91,10 @@ class LocalStore : public StateStore {
 
   bool replace_file(Contents contents, FileError& error) {
     create_parent_directories(paths_.write);
-    WriteOptions options;
-    lock_.carry_over(options);
     std::string digest;
-    if (!stream_file_atomic(
-            paths_.write, [&](TextSink file) { digest = contents(file); }, options, error))
+    const auto text = [&](TextSink file) { digest = contents(file); };
+    if (!(is_written_in_place() ? overwrite_state_file(paths_.write, whole_text(text), mode_of_new_files(), error)
+                                : stream_file_atomic(paths_.write, text, {}, error)))
       return false;
     written_digest_ = std::move(digest);
     return true;

@@ -89,13 +89,11 @@ void LocalLock::release() {
   ::unlink(info_path().c_str());
   struct stat status {};
   std::error_code error;
-  if (created_ && ::fstat(file_.get(), &status) == 0 && status.st_size == 0)
+  // A Terraform that waits for the lock has the file open. It must fail, or it would record its objects in no state.
+  if (created_ && is_file_at(file_.get(), path_) && ::fstat(file_.get(), &status) == 0 && status.st_size == 0)
     std::filesystem::remove(std::filesystem::canonical(path_, error), error);
+  if (::fstat(file_.get(), &status) == 0 && status.st_nlink == 0) write_all(file_.get(), "removed");
   file_.reset();
-}
-
-void LocalLock::carry_over(WriteOptions& options) {
-  if (file_.valid()) file_.carry_over(options);
 }
 
 }  // namespace pravo::runtime

@@ -22,8 +22,7 @@ class LocalLock final : public StateLock {
   void release() override;
   std::optional<LockInfo> holder() const override;
 
-  // Makes a write carry the lock over to the file that replaces the locked one.
-  void carry_over(WriteOptions& options);
+  bool is_held() const { return file_.valid(); }
   std::string info_path() const;
 
  private:
