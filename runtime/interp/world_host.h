@@ -41,9 +41,10 @@ class WorldHost : public EvalHost {
   bool defer_impure() const override { return options_.defer_impure; }
   Dialect dialect() const override { return options_.dialect; }
 
- private:
+ protected:
   std::string resolve(std::string_view path) const;
 
+ private:
   Options options_;
   // Templates that were compiled, by text and names of variables: many instances render the same one.
   std::unordered_map<std::string, std::shared_ptr<const Program>> templates_;

@@ -18,11 +18,13 @@ class InputSlice {
 
   void add(uint32_t module, InstId value) { slice_.add({module, value}); }
 
-  void add_stored_arguments(uint32_t module, InstId config, const SchemaBlock& schema) {
+  void add_stored_arguments(uint32_t module, InstId config, const SchemaBlock& schema,
+                            std::span<const Path> ignored = {}) {
     const ModuleBody& body = modules_.body(module);
     const Inst& inst = body.inst(config);
     const bool is_list = inst.kind == OpKind::Blocks || inst.kind == OpKind::Tuple;
-    if (!schema.any_write_only || (inst.kind != OpKind::Object && !is_list)) return add(module, config);
+    if ((!schema.any_write_only && ignored.empty()) || (inst.kind != OpKind::Object && !is_list))
+      return add(module, config);
     for (uint32_t i = 0; i < inst.operand_count; ++i) {
       const InstId operand = body.operand(config, i);
       if (is_list) {
@@ -30,6 +32,9 @@ class InputSlice {
         continue;
       }
       const std::string_view name = modules_.program().text(body.fields(config)[i]);
+      if (std::ranges::any_of(ignored,
+                              [&](const Path& path) { return path.size() == 1 && path[0].name.view() == name; }))
+        continue;
       const SchemaAttribute* attribute = schema.attribute(name);
       if (const SchemaNestedBlock* nested = schema.block(name))
         add_stored_arguments(module, operand, nested->block);
@@ -98,6 +103,25 @@ std::set<CallSite> calls_behind_changes(const Plan& plan, const StaticModules& m
     if (!change.after.is_wholly_known()) unknown.insert(change.name);
   for (const OutputInfo& output : modules.body(0).outputs)
     if (unknown.contains(program.text(output.name))) slice.add(0, output.inst);
+  return std::move(slice).calls();
+}
+
+std::set<CallSite> calls_behind_kept_objects(const Plan& plan, const StaticModules& modules,
+                                             const DependencyGraph& graph, provider::Registry& providers) {
+  InputSlice slice(modules);
+  std::set<NodeIndex> blocks;
+  for (const InstanceChange& change : plan.changes)
+    if (change.address.resource.mode == ResourceMode::Managed &&
+        (change.action == Action::NoOp || change.action == Action::Update))
+      blocks.insert(graph.find(change.address.resource.static_text()));
+  blocks.erase(kNoNode);
+  for (const NodeIndex n : blocks) {
+    const ResourceInfo& info = graph.info(n);
+    if (const Schema* schema = resource_schema(providers, modules.program(), info);
+        schema != nullptr && !info.ignore_all_changes)
+      slice.add_stored_arguments(graph[n].module, modules.body(graph[n].module).operand(info.inst, 0), schema->block,
+                                 info.ignore_changes);
+  }
   return std::move(slice).calls();
 }
 

@@ -18,6 +18,10 @@ using CallSite = std::pair<uint32_t, uint32_t>;  // static module and instructio
 std::set<CallSite> calls_behind_changes(const Plan& plan, const StaticModules& modules, const DependencyGraph& graph,
                                         provider::Registry& providers);
 
+// The calls behind the arguments that a plan has compared with the objects that it keeps.
+std::set<CallSite> calls_behind_kept_objects(const Plan& plan, const StaticModules& modules,
+                                             const DependencyGraph& graph, provider::Registry& providers);
+
 // The calls behind one value.
 std::set<CallSite> calls_behind(const StaticModules& modules, uint32_t module, InstId value);
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <sys/stat.h>
+
 #include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/functions/fileset.h"
@@ -11,14 +13,14 @@
 
 namespace pravo::runtime {
 
-namespace {
-
 std::string shown_path(const PlannedFile& file) {
   if (file.sensitive) return "a file with a sensitive path";
   std::string out = "the file ";
   append_quoted(out, file.path);
   return out;
 }
+
+namespace {
 
 bool overlap(const std::set<CallSite>& a, const std::set<CallSite>& b) {
   return std::ranges::any_of(a, [&](CallSite site) { return b.contains(site); });
@@ -71,6 +73,7 @@ Result<Value> TrackingHost::call(CallSite site, SourceRange range, FunctionId fu
     file.sensitive = recorded.file.sensitive || any(marks & MarkSet::Sensitive);
     file.is_template = is_template;
     if (recorded.sites.empty()) warn_of_surprising_file(*this, file, range, diags_);
+    recorded.answers.try_emplace({site, file.digest}, range);
     recorded.file = std::move(file);
     recorded.sites.insert(site);
   }
@@ -90,15 +93,35 @@ std::vector<PlannedFile> TrackingHost::all_reads() const {
   return out;
 }
 
+std::string TrackingHost::current_digest(const std::string& path) {
+  const std::vector<PlannedFile> now =
+      observe([&] { static_cast<void>(read_file(path, [](std::string_view) { return true; })); });
+  return now.empty() ? std::string() : now.front().digest;
+}
+
+std::vector<TrackingHost::StaleRead> TrackingHost::stale_reads() {
+  // The clock of a file system is coarser than ours.
+  const time_t earliest_write = std::chrono::system_clock::to_time_t(start_) - 2;
+  std::vector<StaleRead> out;
+  for (const auto& [key, recorded] : recorded_) {
+    const PlannedFile& file = recorded.file;
+    if (struct stat info{}; file.kind == PlannedFile::Kind::Listing || ::stat(resolve(file.path).c_str(), &info) != 0 ||
+                            !S_ISREG(info.st_mode) || info.st_ctime < earliest_write)
+      continue;
+    const std::string now = file.kind == PlannedFile::Kind::Contents ? current_digest(file.path) : "";
+    for (const auto& [answer, range] : recorded.answers)
+      if (answer.second != now) out.push_back({file, answer.first, range});
+  }
+  return out;
+}
+
 bool TrackingHost::expect(const std::vector<PlannedFile>& files, std::set<CallSite> sites) {
   checked_sites_ = std::move(sites);
   bool unchanged = true;
   for (const PlannedFile& file : files) {
     recorded_[{file.kind, file.path, file.pattern}].file = file;
     if (file.kind != PlannedFile::Kind::Contents) continue;
-    const std::vector<PlannedFile> now =
-        observe([&] { static_cast<void>(read_file(file.path, [](std::string_view) { return true; })); });
-    const std::string_view digest = now.empty() ? std::string_view() : now.front().digest;
+    const std::string digest = current_digest(file.path);
     // On another machine the configuration may compute another absolute path, in the home directory for instance.
     if (digest == file.digest || (digest == kNoFile && file.path.starts_with('/'))) continue;
     diags_.emit({}, diag::FileChangedAfterPlan, shown_path(file));

@@ -1,6 +1,7 @@
 // Keeps an apply from using a file that is not the one that was planned (docs/decisions/invariant-values.md).
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <optional>
 #include <set>
@@ -13,6 +14,9 @@
 namespace pravo::runtime {
 
 inline constexpr std::string_view kNoFile = "none";  // in place of the digest of a missing file
+
+// For messages, as in `the file "code.zip"`.
+std::string shown_path(const PlannedFile& file);
 
 class TrackingHost : public WorldHost {
  public:
@@ -28,6 +32,13 @@ class TrackingHost : public WorldHost {
   bool has_reads() const { return !recorded_.empty(); }
   std::vector<PlannedFile> read_by(const std::set<CallSite>& sites) const;
   std::vector<PlannedFile> all_reads() const;
+  // After a plan: the calls that would find other contents now, or a file where there was none.
+  struct StaleRead {
+    PlannedFile file;
+    CallSite site;
+    SourceRange range;
+  };
+  std::vector<StaleRead> stale_reads();
 
   // Before an apply: these calls must find these files. Reports those that have changed already, and returns false.
   bool expect(const std::vector<PlannedFile>& files, std::set<CallSite> sites);
@@ -44,10 +55,13 @@ class TrackingHost : public WorldHost {
     std::set<CallSite> sites;  // in an apply, only those that have found the file built
     SourceRange range;         // of the last call that has found other contents
     bool reported = false;
+    std::map<std::pair<CallSite, std::string>, SourceRange> answers;  // in a plan, by call and digest
   };
 
   // What `action` reads.
   std::vector<PlannedFile> observe(llvm::function_ref<void()> action);
+  // Of the contents at this moment; empty for a pipe or a device.
+  std::string current_digest(const std::string& path);
   Result<Value> call_fileset(std::span<const Value> arguments);
   PlannedFile new_read(PlannedFile::Kind kind, std::string_view path) const;
   // What the plan has recorded for the same read; null during the plan.
@@ -56,6 +70,7 @@ class TrackingHost : public WorldHost {
 
   Diagnostics& diags_;
   bool applying_;
+  const std::chrono::system_clock::time_point start_ = std::chrono::system_clock::now();
   std::string root_;                               // the absolute path of the root module, with a final slash
   std::optional<std::vector<PlannedFile>> reads_;  // during observe()
   std::map<Key, Recorded> recorded_;

@@ -13,6 +13,7 @@
 #include "runtime/exec/plan/objects/deferred_destroys.h"
 #include "runtime/exec/plan/outputs.h"
 #include "runtime/exec/plan/read_planner.h"
+#include "runtime/exec/plan/rebuilt_files.h"
 #include "runtime/exec/plan/rereads.h"
 #include "runtime/exec/plan/resource_planner.h"
 #include "runtime/exec/plan/secrets/secret_trace.h"
@@ -256,6 +257,7 @@ void PlanWalk::finish() {
     incremental->finish(plan);
   plan.checks = conditions_.take_results();
   if (host_.has_reads()) plan.files = host_.read_by(calls_behind_changes(plan, modules_, graph_, parts_.registry));
+  if (host_.has_reads() && goes_on()) refuse_rebuilt_files(parts_, plan, host_);
   if (options_.traces_secrets) plan.all_files = host_.all_reads();
   if (goes_on()) coverage_.verify(updates_.object_count());
 }
