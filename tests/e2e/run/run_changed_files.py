@@ -92,6 +92,15 @@ class ChangedFiles(ProjectCase):
         self.pravoc("apply", "p")
         self.assertEqual(self.read("used"), "renewed\n")
 
+    def test_a_saved_plan_does_not_run_an_edited_script(self):
+        self.plan({"setup.sh": "echo planned >used", "main.tf": block(
+            'resource "terraform_data" "a"', block('provisioner "local-exec"', 'command = "sh setup.sh data/a.txt"'))})
+        self.write("setup.sh", "echo afterthought >used")
+        self.refused("file-changed-after-plan", "apply", "p")
+        self.write({"setup.sh": "echo planned >used", "data/a.txt": "renewed"})
+        self.pravoc("apply", "p")
+        self.assertEqual(self.read("used"), "planned\n")
+
     def test_reads_are_followed_per_attribute(self):
         files = {"m/main.tf": 'variable "api" {}\noutput "api" { value = var.api }\n', "main.tf": """
             locals { settings = { api = { host = file("outer.tftpl"), token = file("data/a.txt") } } }

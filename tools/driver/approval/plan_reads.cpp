@@ -10,7 +10,6 @@
 #include "runtime/exec/guards/read_objects.h"
 #include "runtime/show/published_plan.h"
 #include "runtime/support/json_members.h"
-#include "tools/driver/approval/provisioner_files.h"
 #include "tools/driver/approval/value_outline.h"
 #include "tools/driver/repository/state_reads.h"
 
@@ -142,8 +141,9 @@ PlanReads reads_of(const Run& run, const runtime::Plan& plan, const EarlierChang
     for (const ProviderInfo& provider : order.modules.body(module).providers) slice.add({module, provider.inst});
   unseen.variables.merge(sources_of_slice(order, slice).variables);
   const std::map<std::string, std::string> built = runtime::used_built_files(run.context(), plan);
-  PlanReads out{data_reads_of(order, plan, std::move(unseen.data), built), provisioner_files(run, plan, earlier),
-                plan.server_arguments, std::move(unseen.variables)};
+  PlanReads out{data_reads_of(order, plan, std::move(unseen.data), built),
+                provisioner_files(run.context().environment, plan, earlier), plan.server_arguments,
+                std::move(unseen.variables)};
   for (const auto& [source, digest] : built) out.files[source] = {digest, true};
   std::set<std::string_view> behind_changes;
   for (const runtime::PlannedFile& file : plan.files) behind_changes.insert(file.path);

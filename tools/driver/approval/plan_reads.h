@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/driver/run/provisioner_files.h"
 #include "tools/driver/run/run.h"
 
 namespace pravo::driver {
@@ -22,22 +23,12 @@ struct DataRead {
   std::map<std::string, Value> unseen{};
 };
 
-struct FileRead {
-  std::string digest;
-  bool is_code = false;   // a script, a template or an archive, which needs no key for its checksum
-  bool is_unseen = true;  // no diff shows what is made of it
-  bool is_named = false;  // by a provisioner
-  bool has_secret_path = false;
-};
-
 struct PlanReads {
   std::vector<DataRead> data;
   std::map<std::string, FileRead> files;       // by path, or by the data source that has built one
   std::map<std::string, std::string> servers;  // Plan::server_arguments
   std::set<std::string> unseen_variables;      // of the root, that reach a provider or a part that no diff shows
 };
-
-using EarlierChanges = std::vector<const runtime::InstanceChange*>;
 
 PlanReads reads_of(const Run& run, const runtime::Plan& plan, const EarlierChanges& earlier = {});
 

@@ -27,6 +27,7 @@
 #include "tools/driver/run/generate_config.h"
 #include "tools/driver/run/input_names.h"
 #include "tools/driver/run/plan_review.h"
+#include "tools/driver/run/provisioner_files.h"
 #include "tools/driver/run/rounds.h"
 #include "tools/driver/run/unattended_refresh.h"
 
@@ -179,6 +180,7 @@ bool show_and_save(Run& run, const RunRequest& request, runtime::Plan& plan) {
   const bool accepted = run.satisfies_policies(plan);
   const bool saves = accepted && !request.out.empty();
   if (!request.out.empty()) record_findings(run, plan);
+  if (saves) record_scripts(run.host().environment, plan);
   Diagnostics of_saving;
   // A special file may be the stream that the plan is printed to.
   side_by_side(

@@ -1,4 +1,4 @@
-#include "tools/driver/approval/provisioner_files.h"
+#include "tools/driver/run/provisioner_files.h"
 
 #include <filesystem>
 #include <fstream>
@@ -11,7 +11,6 @@
 #include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/paths.h"
-#include "tools/driver/approval/value_outline.h"
 #include "tools/driver/compile/work_tree.h"
 
 namespace pravo::driver {
@@ -78,10 +77,10 @@ class NamedFiles {
 
 }  // namespace
 
-std::map<std::string, FileRead> provisioner_files(const Run& run, const runtime::Plan& plan,
+std::map<std::string, FileRead> provisioner_files(const Environment& environment, const runtime::Plan& plan,
                                                   const EarlierChanges& earlier) {
-  if (plan.secret_flow->provisioner_texts.empty()) return {};
-  NamedFiles named(run.context().environment);
+  if (!plan.secret_flow || plan.secret_flow->provisioner_texts.empty()) return {};
+  NamedFiles named(environment);
   for (const runtime::ProvisionerText& one : plan.secret_flow->provisioner_texts) {
     if (one.argument == "command" || one.argument == "interpreter" || one.argument == "environment")
       named.add_command(one);
@@ -90,13 +89,20 @@ std::map<std::string, FileRead> provisioner_files(const Run& run, const runtime:
   }
   std::set<std::string> written;
   const auto add_written = [&](const runtime::InstanceChange& change) {
-    if (change.address.resource.mode == ResourceMode::Managed)
-      written.insert(fs::path(runtime::scalar_text(member_of(change.after, "filename"))).filename());
+    const Value* name = change.after.is_keyed() ? change.after.find("filename") : nullptr;
+    if (change.address.resource.mode == ResourceMode::Managed && name != nullptr)
+      written.insert(fs::path(runtime::scalar_text(*name)).filename());
   };
   for (const runtime::InstanceChange& change : plan.changes) add_written(change);
   for (const runtime::InstanceChange* change : earlier) add_written(*change);
   std::erase_if(named.files, [&](const auto& file) { return written.contains(fs::path(file.first).filename()); });
   return std::move(named.files);
+}
+
+void record_scripts(const Environment& environment, runtime::Plan& plan) {
+  for (auto& [path, file] : provisioner_files(environment, plan, {}))
+    if (file.is_code && !std::ranges::contains(plan.files, path, &runtime::PlannedFile::path))
+      plan.files.push_back({.path = path, .pattern = {}, .digest = std::move(file.digest), .names = {}});
 }
 
 }  // namespace pravo::driver
