@@ -20,6 +20,8 @@ set(test_environment
   "PYTHONDONTWRITEBYTECODE=1"
   # The peers are short-lived Go programs, in which the collector has little to gain.
   "GOGC=400"
+  # The emulators answer without a lag, so no apply waits for its reads to settle.
+  "PRAVO_SETTLE_TIME=0s"
   # What the machine's user has configured for Terraform is no part of a test.
   "TF_CLI_CONFIG_FILE=/dev/null")
 # For running a script by hand, with arguments.

@@ -11,6 +11,7 @@
 #include "runtime/state/codec.h"
 #include "runtime/support/cipher.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/standing.h"
 
 namespace pravo::runtime {
 
@@ -91,6 +92,10 @@ class StateLock {
   virtual bool is_lost() const { return false; }
   // Whether it counts as lost because its lease was not renewed in time.
   virtual bool has_lapsed() const { return false; }
+  // For any thread.
+  virtual Standing standing() const { return Standing::Secure; }
+  // This run has applied the whole configuration, so a lock that it has taken over need not keep Terraform out.
+  virtual void settle_takeover() {}
   // Asks the store now whether the lock is lost.
   virtual void read_back() {}
   // As release(). False, after an error, if the lock may still be there.

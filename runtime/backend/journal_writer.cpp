@@ -131,6 +131,9 @@ class JournalWriter : public StateWriter {
     return false;
   }
 
+  bool has_lease() const override { return file_.is_remote(); }
+  Standing standing() const override { return file_.standing(); }
+
   void note_change(const InstanceAddress& address, std::string_view action) override {
     file_.note_change(address.to_string(), action);
   }

@@ -38,6 +38,8 @@ class StateManager {
   bool unlock(Diagnostics& diags) { return backend_.lock->release_or_report(diags); }
   bool has_lost_lock() const { return backend_.lock->is_lost(); }
   bool has_lapsed() const { return backend_.lock->has_lapsed(); }
+  Standing standing() const { return backend_.lock->standing(); }
+  void settle_takeover() { backend_.lock->settle_takeover(); }
   // Before the first change: reads the lock back, and is false after an error if another run has come between.
   bool is_sole_writer(bool has_effects, Diagnostics& diags);
   // Of a remote state. Both return false after an error.

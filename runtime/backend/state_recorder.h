@@ -21,6 +21,8 @@ class StateRecorder {
   // The state cannot be recorded, so nothing more may start.
   bool is_broken() { return broken_ = broken_ || !holds_lock(); }
   bool holds_lock() { return writer_.holds_lock(diags_); }
+  bool has_lease() const { return writer_.has_lease(); }
+  Standing standing() const { return writer_.standing(); }
   // For the log, which learns of the other changes from after_operation().
   void note_change(const InstanceAddress& where, std::string_view action) { writer_.note_change(where, action); }
   void set_changed() { changed_ = true; }

@@ -11,6 +11,7 @@
 #include "runtime/plan/change.h"
 #include "runtime/plan/planned_name.h"
 #include "runtime/state/state_text.h"
+#include "runtime/support/standing.h"
 
 namespace pravo::runtime {
 
@@ -47,6 +48,9 @@ class StateWriter {
   virtual bool checkpoint_for_command(State& state) { return checkpoint(state); }
   // False, after a diagnostic: the lock is lost, or its lease has lapsed, so start nothing.
   virtual bool holds_lock(Diagnostics& /*diags*/) { return true; }
+  // Whether standing() can change. Any thread may call these two.
+  virtual bool has_lease() const { return false; }
+  virtual Standing standing() const { return Standing::Secure; }
   // For the log: a change that has no result(), such as "import".
   virtual void note_change(const InstanceAddress& /*address*/, std::string_view /*action*/) {}
   // Before anything else, and before finish(), for the log of transactions.

@@ -85,6 +85,20 @@ class Stopper {
   }
   bool told() const { return told_ > 0; }
 
+  // A command must not work beside that of a successor. Whether there is one shows only when the store answers again,
+  // and ending the command taints its object, so it is suspended until then. False: the command was killed.
+  bool follows_lease() {
+    const Standing standing = world_.standing();
+    if (standing == Standing::Lost || (standing == Standing::InDoubt && world_.stops() > 0)) {
+      send(SIGKILL);
+      return false;
+    }
+    // Each time, since a process may have started another while the signal was on its way.
+    if (standing == Standing::InDoubt) send(SIGSTOP);
+    if (std::exchange(is_suspended_, standing == Standing::InDoubt) && !is_suspended_) send(SIGCONT);
+    return true;
+  }
+
  private:
   void send(int signal) const {
     if (own_group_) {
@@ -100,6 +114,7 @@ class Stopper {
   bool own_group_;
   const ProvisionerWorld& world_;
   int told_ = 0;
+  bool is_suspended_ = false;
   std::optional<Clock::time_point> last_;
 };
 
@@ -166,6 +181,12 @@ ProvisionerResult run_command(const Command& command, const ProvisionerWorld& wo
       ::poll(nullptr, 0, 20);
     }
     if (lines.pending() && Clock::now() - heard > kUnfinished) lines.flush();
+    // After its end, only the command's group still names its background jobs.
+    if ((!ended || own_group) && !stopper.follows_lease()) {
+      if (!ended) ::waitpid(pid, &status, 0);
+      lines.flush();
+      return {false, "it was ended, because this run has lost its lease", "", true};
+    }
     if (!ended) {
       stopper.look();
       ended = ::waitpid(pid, &status, WNOHANG) == pid;

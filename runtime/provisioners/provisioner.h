@@ -2,12 +2,14 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "ir/base/environment.h"
 #include "ir/value/value.h"
+#include "runtime/support/standing.h"
 
 namespace pravo::runtime {
 
@@ -39,6 +41,7 @@ struct ProvisionerWorld {
   Environment environment;  // without the values of ephemeral variables
 
   LeftBehind* left_behind = nullptr;  // may be null
+  std::function<Standing()> standing = [] { return Standing::Secure; };
 
   int stops() const { return stop == nullptr ? 0 : stop->load(); }
   bool was_sent() const { return stop_was_sent != nullptr && stop_was_sent->load(); }

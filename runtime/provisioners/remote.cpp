@@ -80,7 +80,9 @@ class Remote {
   const ProvisionerCall& call_;
   const ProvisionerWorld& world_;
   ProvisionerOutput& output_;
-  const std::function<bool()> is_interrupted_ = [this] { return world_.stops() > 0; };
+  const std::function<bool()> is_interrupted_ = [this] {
+    return world_.stops() > 0 || world_.standing() != Standing::Secure;
+  };
   std::unique_ptr<ssh::Session> session_;
 };
 

@@ -15,6 +15,23 @@ namespace {
 
 constexpr std::string_view kEndedLease = R"({"Ended":true})";
 
+// What a run has beside the state. A new segment of its journal is a sign of life too.
+struct LeaseObjects {
+  std::vector<std::string> names;
+  std::string text;  // of the lease; empty before its first renewal
+};
+
+Outcome<LeaseObjects> read_lease_objects(SideStore& store, const LeaseName& lease) {
+  // S3 denies the read of a missing object to some roles, so the list comes first.
+  Outcome<std::vector<std::string>> names = store.list();
+  if (names.failure) return *names.failure;
+  std::erase_if(names.value, [&](const std::string& name) { return !name.contains(lease.id); });
+  if (!std::ranges::contains(names.value, lease.object())) return LeaseObjects{std::move(names.value), ""};
+  const Outcome<std::optional<std::string>> text = store.get(lease.object());
+  if (text.failure) return *text.failure;
+  return LeaseObjects{std::move(names.value), text.value.value_or("")};
+}
+
 }  // namespace
 
 std::optional<LeaseName> LeaseName::parse(std::string_view text) {
@@ -71,6 +88,15 @@ bool Lease::has_lapsed() {
   return has_lapsed_;
 }
 
+runtime::Standing Lease::standing(std::chrono::milliseconds patience) {
+  using enum runtime::Standing;
+  if (!has_lapsed()) return Secure;
+  const std::lock_guard guard(mutex_);
+  const auto overdue = renewed_.age() - 6 * name_.interval();
+  is_lost_ |= overdue > patience;
+  return is_lost_ ? Lost : overdue.count() > 0 ? InDoubt : Secure;
+}
+
 void Lease::cancel() {
   const std::lock_guard guard(mutex_);
   is_cancelled_ = true;
@@ -83,6 +109,16 @@ void Lease::stop() {
   }
   wake_.notify_all();
   if (renewer_.joinable()) renewer_.join();
+}
+
+// A successor marks the lease as ended, and later removes it together with the journal.
+Status Lease::look_for_successor() {
+  const Outcome<LeaseObjects> found = read_lease_objects(store_, name_);
+  if (found.failure) return found.failure;
+  const std::lock_guard guard(mutex_);
+  is_lost_ |= found.value.text == kEndedLease ||
+              std::ranges::all_of(found.value.names, [&](const std::string& name) { return name == name_.object(); });
+  return std::nullopt;
 }
 
 Status Lease::renew(unsigned number) {
@@ -104,37 +140,43 @@ void Lease::renew_regularly() {
     if (std::unique_lock lock(mutex_); wake_.wait_for(lock, pause, [this] { return is_stopping_; }) || is_cancelled_)
       return;
     const Moment start = Moment::now();
+    const bool had_lapsed = has_lapsed();
+    const Status unread = had_lapsed ? look_for_successor() : std::nullopt;
     const Status failure = renew(number);
     if (failure && failure->kind != Failure::Kind::Transient && !was_renewed) on_refusal_();
-    pause = failure ? name_.interval() / 5 : name_.interval();
     was_renewed |= !failure;
-    if (failure || has_lapsed()) continue;
+    const bool counts = !failure && !unread && had_lapsed == has_lapsed();
+    pause = counts ? name_.interval() : name_.interval() / 5;
+    if (!counts) continue;
     const std::lock_guard guard(mutex_);
     renewed_ = start;
   }
 }
 
 LeaseWatch::Verdict LeaseWatch::poll(SideStore& store) {
+  const std::optional<Clock::time_point> previous = std::exchange(last_look_, std::nullopt);
   const Clock::time_point start = Clock::now();
-  // S3 denies the read of a missing object to some roles, so the list comes first. A new segment is a sign of life too.
-  Outcome<std::vector<std::string>> signs = store.list();
-  std::erase_if(signs.value, [&](const std::string& name) { return !name.contains(name_.id); });
-  if (std::ranges::contains(signs.value, name_.object())) {
-    const Outcome<std::optional<std::string>> text = store.get(name_.object());
-    if (text.value == kEndedLease) return Verdict::Ended;
-    if (text.value) run_ = runtime::parse_lock_info(*text.value);
-    signs.failure = text.failure;
-    signs.value.push_back(text.value.value_or(""));
-  }
-  if (signs.failure) return signs.failure->kind == Failure::Kind::Transient ? Verdict::Silent : Verdict::Unreadable;
-  std::ranges::sort(signs.value);
-  if (signs_ != signs.value) {
+  Outcome<LeaseObjects> found = read_lease_objects(store, name_);
+  if (found.failure) return found.failure->kind == Failure::Kind::Transient ? Verdict::Silent : Verdict::Unreadable;
+  is_marked_ = found.value.text == kEndedLease;
+  if (is_marked_) return Verdict::Ended;
+  if (!found.value.text.empty()) run_ = runtime::parse_lock_info(found.value.text);
+  std::vector<std::string> signs = std::move(found.value.names);
+  signs.push_back(std::move(found.value.text));
+  std::ranges::sort(signs);
+  const Clock::time_point end = last_look_.emplace(Clock::now());
+  // A longer gap between two answers may be an outage, in which the holder could not renew its lease either.
+  constexpr std::chrono::seconds kLongestPause{2};
+  if (previous && end - *previous <= name_.interval() + kLongestPause) silence_ += end - *previous;
+  if (signs_ != signs) {
     has_changed_ = signs_.has_value();
-    signs_ = std::move(signs.value);
-    since_ = Clock::now();
+    signs_ = std::move(signs);
+    silence_ = {};
   }
-  if (start - since_ >= name_.duration) return Verdict::Ended;
-  return has_changed_ && start - since_ < name_.interval() ? Verdict::Alive : Verdict::Silent;
+  // The answer may be as old as this look.
+  const Clock::duration silence = silence_ - (end - start);
+  if (silence >= name_.duration) return Verdict::Ended;
+  return has_changed_ && silence < name_.interval() ? Verdict::Alive : Verdict::Silent;
 }
 
 }  // namespace pravo::remote

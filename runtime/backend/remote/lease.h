@@ -57,6 +57,9 @@ class Lease {
   const LeaseName& name() const { return name_; }
   // After two thirds of the duration without a renewal, and from then on.
   bool has_lapsed();
+  // After a lapse it is secure again once it is renewed and nobody has ended it, unless that takes longer than
+  // `patience`.
+  runtime::Standing standing(std::chrono::milliseconds patience);
   // Nobody relies on it any more, so it is not renewed and cannot lapse.
   void cancel();
   // Waits for a renewal that is under way.
@@ -64,6 +67,7 @@ class Lease {
 
  private:
   void renew_regularly();
+  Status look_for_successor();
   Status renew(unsigned number);
 
   SideStore& store_;
@@ -75,6 +79,7 @@ class Lease {
   std::condition_variable wake_;
   Moment renewed_;
   bool has_lapsed_ = false;
+  bool is_lost_ = false;
   bool is_cancelled_ = false;
   bool is_stopping_ = false;
   std::thread renewer_;
@@ -90,6 +95,8 @@ class LeaseWatch {
   Verdict poll(SideStore& store);
   // As of the last renewal that was seen; empty before the first.
   const runtime::LockInfo& run() const { return run_; }
+  // Whether another run or a person has ended the lease, so that no look had to wait.
+  bool is_marked() const { return is_marked_; }
   // True once.
   bool should_tell() { return !std::exchange(has_told_, true); }
 
@@ -98,8 +105,10 @@ class LeaseWatch {
 
   const LeaseName name_;
   std::optional<std::vector<std::string>> signs_;  // the names of its objects, and the text of the lease
-  Clock::time_point since_;                        // they have been the same
+  Clock::duration silence_{};                      // for how long they were seen to stay the same
+  std::optional<Clock::time_point> last_look_;     // nothing after a failed one
   bool has_changed_ = false;
+  bool is_marked_ = false;
   bool has_told_ = false;
   runtime::LockInfo run_;
 };

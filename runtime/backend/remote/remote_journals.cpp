@@ -24,8 +24,6 @@ using runtime::Journal;
 using runtime::LeftJournal;
 using runtime::UnconfirmedObject;
 
-constexpr const char* kUnconfirmedObject = "unconfirmed";
-
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n') + 1); }
 
 }  // namespace

@@ -25,7 +25,8 @@ runtime::StateLock::Attempt RemoteLock::try_acquire(const LockInfo& info) {
   // Another contender may have been faster.
   takeover.may_be_ending = takeover.other.lease != attempt.other.lease;
   if (!takeover.acquired) return takeover;
-  if (end_lease(lease->id)) taken_over_ = attempt.other;
+  // A marked lease is that of a lock which an earlier successor has put back.
+  if (end_lease(lease->id, watches_.at(lease->id).is_marked() ? &*lease : nullptr)) taken_over_ = attempt.other;
   takeover.other = std::move(attempt.other);
   return takeover;
 }
@@ -100,14 +101,22 @@ LeaseWatch::Verdict RemoteLock::poll(const LeaseName& lease, LockInfo& run) {
   return verdict;
 }
 
-// True if that run has left a journal, whose recovery then need not wait, and removes the lease.
-bool RemoteLock::end_lease(const std::string& id) {
+runtime::Standing RemoteLock::standing() const {
+  if (!has_lapsed()) return runtime::Standing::Secure;
+  return lost_ ? runtime::Standing::Lost : lease_->standing(retries_.outage->timeout);
+}
+
+// Returns whether that run has left a journal, or, given its lease `with_open_creates`, unconfirmed creates. Then the
+// lease is marked as ended, so that the next run need not wait. Otherwise it is removed.
+bool RemoteLock::end_lease(const std::string& id, const LeaseName* with_open_creates) {
   SideStore* store = client_->side_store();
   if (store == nullptr) return false;
   const std::vector<std::string> names = with_retries(retries_, [&] { return store->list(); }).value;
   for (const auto& [run, segments] : find_segments(names))
     if (const std::optional<LeaseName> lease = lease_of_run(run); lease && lease->id == id)
       return !with_retries(retries_, [&] { return mark_as_ended(*store, *lease); });
+  if (with_open_creates != nullptr && std::ranges::contains(names, kUnconfirmedObject))
+    return !with_retries(retries_, [&] { return mark_as_ended(*store, *with_open_creates); });
   for (const std::string& name : names)
     if (name.starts_with("lease-" + id + '-')) store->remove({&name, 1});
   return false;
@@ -155,14 +164,19 @@ Status RemoteLock::confirm() {
   return Failure{Failure::Kind::Conflict, "another run holds the lock"};
 }
 
-// A plan recovers a journal only in memory. Terraform does not read it, so the lock must go on keeping Terraform out.
+// Terraform reads neither a journal nor the list of unconfirmed creates, and would create their objects again.
 bool RemoteLock::restore_dead_lock() {
   std::optional<LockInfo> dead = std::exchange(taken_over_, std::nullopt);
-  if (!dead || info_.lease.empty() || !end_lease(LeaseName::parse(dead->lease)->id)) return false;
-  dead->id = LeaseName::parse(dead->lease)->id;
+  const std::optional<LeaseName> lease = dead ? LeaseName::parse(dead->lease) : std::nullopt;
+  if (!lease || info_.lease.empty()) return false;
+  const bool keeps_out = !is_takeover_settled_ && !client_->lasting_locks().empty();
+  if (!end_lease(lease->id, keeps_out ? &*lease : nullptr) || !keeps_out) return false;
+  dead->id = lease->id;
   dead->renewed.clear();
-  return !client_->lasting_locks().empty() &&
-         with_retries(retries_, [&] { return client_->lock_over(info_, *dead); }).value.acquired;
+  if (!with_retries(retries_, [&] { return client_->lock_over(info_, *dead); }).value.acquired) return false;
+  if (const auto& notice = retries_.outage->notice)
+    notice("the lock of the killed run stays, to keep Terraform out until `pravoc apply` has recovered its work");
+  return true;
 }
 
 void RemoteLock::release() {

@@ -37,6 +37,8 @@ class RemoteLock final : public runtime::StateLock {
   std::optional<LockInfo> holder() const override;
   bool is_lost() const override { return lost_ || has_lapsed(); }
   bool has_lapsed() const override { return lease_ && lease_->has_lapsed(); }
+  runtime::Standing standing() const override;
+  void settle_takeover() override { is_takeover_settled_ = true; }
   void read_back() override {
     if (held_) ask_store();
   }
@@ -63,7 +65,7 @@ class RemoteLock final : public runtime::StateLock {
   Attempt request(const LockInfo& info, const LockInfo* former);
   void begin_lease(LeaseName name, LockInfo run, Moment begun);
   bool restore_dead_lock();
-  bool end_lease(const std::string& id);
+  bool end_lease(const std::string& id, const LeaseName* with_open_creates = nullptr);
   Outcome<bool> holds_lock();
   void ask_store();
   void watch();
@@ -80,7 +82,8 @@ class RemoteLock final : public runtime::StateLock {
   bool held_ = false;                          // as far as this run knew when it took it
   bool is_outdated_ = false;
   bool is_superseded_ = false;
-  std::optional<LockInfo> taken_over_;
+  std::optional<LockInfo> taken_over_;  // the lock of a killed run that has left work to recover
+  bool is_takeover_settled_ = false;
   std::atomic<bool> lost_ = false;
   std::mutex mutex_;
   std::condition_variable wake_;

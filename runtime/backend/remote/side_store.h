@@ -11,6 +11,9 @@
 
 namespace pravo::remote {
 
+// The object that lists the unconfirmed creates.
+inline constexpr const char* kUnconfirmedObject = "unconfirmed";
+
 // The objects lie where Terraform takes none for a workspace. Names match [a-zA-Z0-9-]+.
 class SideStore {
  public:

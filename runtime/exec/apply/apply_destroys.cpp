@@ -97,7 +97,7 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
   }
   if (!destroy.since) {
     if (!is_in_order(change.address, kNoNode, destroy.node->stage)) return Halt::Failed;
-    if (!destroy.deposed.empty() && is_own_replacement(change)) {
+    if (!destroy.deposed.empty() && is_own_replacement(destroy)) {
       state_.remove(change.address, destroy.deposed);
       state_.after_operation(change.address, destroy.deposed, Action::Delete);
       finish_destroy(destroy, true);
@@ -138,15 +138,19 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
   input->provider_meta = metas_.find(change.address.resource, provider_address);
   auto output = std::make_shared<ApplyOutput>();
   call(*provider, traced(change.address, "destroy", apply_call(*provider, *intent, input, output)),
-       [this, &destroy, output] { destroyed(destroy, *output); });
+       [this, &destroy, provider, input, output] {
+         if (destroy.may_take_replacement && !output->failed)
+           read_replacement(destroy, *provider, *input, [this, &destroy, output] { destroyed(destroy, *output); });
+         else
+           destroyed(destroy, *output);
+       });
   return {};
 }
 
 // The plan could not compare the ids that were unknown.
 bool ApplyWalk::has_second_address(const InstanceChange& change) {
   const std::string address = change.address.to_string();
-  if (context_.test != nullptr || plan_.review.allowed_destroys.contains(address) ||
-      (change.action == Action::DeleteThenCreate && fits_plan(change.before, change.after)))
+  if (context_.test != nullptr || (change.action == Action::DeleteThenCreate && fits_plan(change.before, change.after)))
     return false;
   const InstanceChange* holder = declared_.second_address_of(change);
   if (holder != nullptr)
@@ -154,17 +158,52 @@ bool ApplyWalk::has_second_address(const InstanceChange& change) {
   return holder != nullptr;
 }
 
-bool ApplyWalk::is_own_replacement(const InstanceChange& change) {
+bool ApplyWalk::is_own_replacement(Destroy& destroy) {
   using preflight::Sameness;
+  const InstanceChange& change = *destroy.change;
   const std::string address = change.address.to_string();
   const Sameness same = context_.test != nullptr ? Sameness::Different : declared_.compare_with_replacement(change);
   if (same == Sameness::Certain)
     diags_.emit({}, diag::ReplacedInPlace, address, "is the same object, so it was not deleted").address(address);
-  if (same == Sameness::Possible)
-    diags_.emit({}, diag::ReplacedInPlace, address, "has the same id, so deleting the old object may delete both")
-        .address(address)
-        .help("plan again: if the object is gone, that plan creates it");
+  destroy.may_take_replacement = same == Sameness::Possible;
   return same == Sameness::Certain;
+}
+
+// After the delete of an object whose replacement has the same id.
+void ApplyWalk::read_replacement(const Destroy& destroy, provider::Provider& provider, const ApplyInput& deleted,
+                                 const std::function<void()>& then) {
+  const InstanceAddress& where = destroy.change->address;
+  const auto warn = [this, name = where.to_string()] {
+    diags_.emit({}, diag::ReplacedInPlace, name, "has the same id, so deleting the old object may have changed it")
+        .address(name)
+        .help("plan again, and apply what is missing");
+  };
+  // Only the provider instance that has made the new object can read it.
+  const InstanceObject* current = state_.object(where);
+  const ProviderConfig& deleting = configs_[destroy.node->provider.config];
+  if (current == nullptr || !current->value || current->provider_key != deleting.key ||
+      result_.state.find(where.resource)->provider != deleting.recorded) {
+    warn();
+    return then();
+  }
+  const auto record = std::make_shared<InstanceObject>(*current);
+  const auto read = std::make_shared<RefreshOutput>();
+  RefreshInput input;
+  input.type = deleted.type;
+  input.schema = deleted.schema;
+  input.recorded = record.get();
+  input.provider_meta = deleted.provider_meta;
+  call(
+      provider, [&provider, input, read] { *read = refresh_object(provider, input); },
+      [this, &where, record, read, warn, then] {
+        if (!read->failed && read->current.is_null()) {
+          state_.remove(where);
+          diags_.emit({}, diag::ReplacementDeleted, where.to_string()).address(where.to_string());
+        } else if (read->failed || !equivalent(read->current, *record->value)) {
+          warn();
+        }
+        then();
+      });
 }
 
 bool ApplyWalk::has_next_action(const Destroy& destroy, TriggerEvent event) {

@@ -31,6 +31,7 @@ Provisioners::Provisioners(const Collaborators& with) : with_(with) {
   world_.stop = context.stop;
   world_.stop_was_sent = context.stop_was_sent;
   world_.left_behind = context.left_behind;
+  world_.standing = [&state = with.state] { return state.standing(); };
   const ModuleBody& root = context.program.body(ModuleId(0));
   std::vector<std::string> hidden{std::string(kWriteOnlyKeyVariable)};
   for (const VariableInfo& variable : root.variables)

@@ -33,6 +33,7 @@ Halt ApplyWalk::wait_for_call(TaskId id, provider::Provider& provider, std::func
 
 Halt ApplyWalk::refuse_repair(TaskId id, const InstanceChange& change, std::string_view why) {
   const std::string name = change.address.to_string();
+  planned_.at(name).read_after.reset();
   diags_.emit(info_of(id).range, diag::NotRestored, name, change.reread.after.front(), why).address(name);
   return Halt::Failed;
 }
@@ -46,6 +47,7 @@ Step<> ApplyWalk::plan_repair(TaskId id, Planned& planned) {
   provider::Provider* provider =
       PRAVO_AWAIT(provider_for(id, {configs_.instance(config_of(node(id)), change.provider_key), false}));
   if (!input.refreshed) {
+    planned.read_after = std::chrono::steady_clock::now() - replaced_at(change);
     found->record = *state_.object(change.address);
     input.type = input.refresh.type = context_.program.text(info.type);
     input.schema = input.refresh.schema = &type;
@@ -60,14 +62,20 @@ Step<> ApplyWalk::plan_repair(TaskId id, Planned& planned) {
     return refuse_repair(id, change, "it could not be read");
   }
   // An indirect one follows a repair, which may have changed an id in its arguments.
-  if (!change.reread.is_indirect && !current.is_null() && equivalent(current, change.before)) return {};
+  const bool looks_kept = !change.reread.is_indirect && !current.is_null() && equivalent(current, change.before);
+  // An update waits only if it turns out to change nothing.
+  if (looks_kept && (change.action == Action::NoOp || planned.read_after >= context_.settle_time))
+    return read_when_settled(id, planned);
   if (const auto earlier = outside_changes_.find(change.address);
-      earlier != outside_changes_.end() && (earlier->second.is_null() || !current.is_null()))
+      earlier != outside_changes_.end() && (earlier->second.is_null() || !current.is_null())) {
+    planned.read_after.reset();
     return {};
+  }
   if (!found->answer) {
     PRAVO_AWAIT(await_dependencies(id));
     const Value config = PRAVO_AWAIT(evaluate_config(id, type));
-    if (!config.is_wholly_known()) return refuse_repair(id, change, "its arguments are not known");
+    if (!config.is_wholly_known())
+      return looks_kept ? Step<>() : refuse_repair(id, change, "its arguments are not known");
     found->config = current.is_null() ? config_for_restoring(info, type.block, change, config) : config;
     input.config = config.without_deep_marks();
     input.options = {info.ignore_changes, info.ignore_all_changes, false, ActionReason::None,
@@ -78,11 +86,47 @@ Step<> ApplyWalk::plan_repair(TaskId id, Planned& planned) {
       found->answer = plan_object(*provider, found->input);
     });
   }
+  if (!found->answer->failed && found->answer->action == Action::NoOp) return read_when_settled(id, planned);
+  if (looks_kept) return {};
   if (found->answer->failed) {
     report(id, found->answer->messages, found->config, change.before);
     return refuse_repair(id, change, "its provider could not plan that");
   }
-  return found->answer->action == Action::NoOp ? Step<>() : take_repair(id, planned, *found);
+  return take_repair(id, planned, *found);
+}
+
+std::chrono::steady_clock::time_point ApplyWalk::replaced_at(const InstanceChange& change) const {
+  std::chrono::steady_clock::time_point out = change.reread.is_indirect ? last_repair_ : decltype(out)();
+  for (const std::string& replaced : change.reread.after)
+    if (const auto found = planned_.find(replaced); found != planned_.end()) out = std::max(out, found->second.ended);
+  return out;
+}
+
+// A cloud may go on listing the part of a deleted object for some seconds, so an early read proves nothing.
+Step<> ApplyWalk::read_when_settled(TaskId id, Planned& planned) {
+  if (planned.read_after >= context_.settle_time) return {};
+  planned.rereading = std::make_shared<Rereading>();
+  const EventId settled = scheduler_.new_event();
+  scheduler_.wait(id, {&settled, 1});
+  scheduler_.offload_end(
+      [this, end = replaced_at(*planned.change) + context_.settle_time] {
+        while (std::chrono::steady_clock::now() < end && !context_.stopping())
+          std::this_thread::sleep_for(std::chrono::milliseconds(20));
+      },
+      [this, settled] { scheduler_.signal(settled); });
+  return Halt::Waiting;
+}
+
+void ApplyWalk::name_unconfirmed_parts() {
+  constexpr std::chrono::minutes kLongestLag{1};
+  if (context_.settle_time.count() == 0) return;
+  std::vector<std::string> names;
+  for (const auto& [name, planned] : planned_)
+    if (planned.read_after && planned.read_after < kLongestLag &&
+        (planned.change->action == Action::NoOp || planned.needless))
+      names.push_back(name);
+  std::ranges::sort(names);
+  if (!names.empty()) diags_.emit({}, diag::PartUnconfirmed, choices({}, std::move(names)));
 }
 
 // Empty if the repair would do only what the plan has announced.

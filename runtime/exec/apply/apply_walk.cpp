@@ -90,6 +90,7 @@ void ApplyWalk::apply(ObjectsByAddress outside_changes) {
   }
   result_.forgotten += state_.forget_objects(plan_, /*destroys_pending=*/true);
   take_plan();
+  const std::jthread lease_guard = cancel_operations_on_lapse();
   switch (plan_.mode) {
     case PlanMode::Normal:
       apply_changes();
@@ -112,10 +113,25 @@ void ApplyWalk::apply(ObjectsByAddress outside_changes) {
   state_.finish(fmt::format("{} added, {} changed, {} destroyed", result_.added, result_.changed, result_.destroyed));
 }
 
+// The thread of the walk cannot do this, since it may be waiting for the store.
+std::jthread ApplyWalk::cancel_operations_on_lapse() {
+  if (!state_.has_lease()) return {};
+  return std::jthread([this](const std::stop_token& end) {
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    for (std::condition_variable_any timer; !end.stop_requested() && state_.standing() == Standing::Secure;)
+      timer.wait_for(lock, end, std::chrono::milliseconds(100), [] { return false; });
+    if (end.stop_requested()) return;
+    is_cancelled_ = true;
+    providers_.stop_all();
+  });
+}
+
 void ApplyWalk::apply_changes() {
   conditions_.declare_all();
   run();
   if (!repairs_.empty()) check_users_of_repairs();
+  name_unconfirmed_parts();
   for (const auto& [name, planned] : planned_)
     if (!planned.bound && !diags_.has_errors() && !result_.interrupted && !state_.is_broken())
       diags_.emit({}, diag::GoneFromConfig, name).address(name);
@@ -369,9 +385,12 @@ Step<> ApplyWalk::run_managed(TaskId id, Planned& planned) {
   const Action action = replace ? Action::Create : change.action;
   provider = with_double(provider, config_of(node(id)), change.address,
                          action == Action::Update ? state_.object(change.address) : nullptr, type, config);
-  PlannedName planned_name = action == Action::Create && provider->has_objects()
-                                 ? preflight_.name_of(change, node(id), config)
-                                 : PlannedName();
+  const bool makes_object = action == Action::Create && provider->has_objects();
+  if (makes_object && context_.test != nullptr) PRAVO_AWAIT(spare_root_objects(id, planned, config, *provider));
+  PlannedName planned_name = makes_object ? preflight_.name_of(change, node(id), config) : PlannedName();
+  // A repair has just read that its object is gone, which shows as well as a pre-flight check that the name is free.
+  if (planned.config && planned_name.kind == PlannedName::Kind::Unchecked)
+    planned_name.kind = PlannedName::Kind::Absent;
   if (place != nullptr && planned_name.kind != PlannedName::Kind::Unspecified)
     planned_name.facts = facts_of_create(info, type.block, config, *place);
   std::optional<StateWriter::Ticket> intent =
@@ -434,6 +453,11 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
   bool replace = is_replace(change.action);
   bool create = replace || change.action == Action::Create;
 
+  if (planned.root_objects && output.state && !output.state->is_null() &&
+      has_created_root_object(id, planned, *output.state)) {
+    output.state = Value::null(type.block.type);
+    output.failed = true;
+  }
   const bool good = !report(id, output.messages, config, change.before) && !output.failed;
   if (output.failed && !output.called) report_built_files(id, module.body().operand(info.inst, 0));
   Value value;
@@ -487,6 +511,8 @@ void ApplyWalk::finish_applied(TaskId id, Planned& planned, Value value, bool th
   const InstanceChange& change = *planned.change;
   const bool create = is_replace(change.action) || change.action == Action::Create;
   reporter_.ended(change.address, {}, operation_of(create ? Action::Create : change.action), id_of(value), since, good);
+  planned.ended = std::chrono::steady_clock::now();
+  if (planned.config) last_repair_ = planned.ended;
   if (change.action == Action::CreateThenDelete && !there)
     state_.take_back(change.address, destroys_[planned.node->replaced].deposed);
   state_.after_operation(change.address, {}, create ? Action::Create : change.action);
@@ -513,7 +539,8 @@ std::function<void()> ApplyWalk::apply_call(provider::Provider& provider, StateW
     else
       output->failed = true;
     // The error of a cancelled call does not tell whether its request has arrived.
-    output->unanswered |= context_.stopping() && provider.has_objects() && output->called && !output->state;
+    output->unanswered |=
+        (context_.stopping() || is_cancelled_) && provider.has_objects() && output->called && !output->state;
   };
 }
 

@@ -9,6 +9,7 @@
 #include "runtime/exec/apply/apply_provisioners.h"
 #include "runtime/exec/apply/declared_objects.h"
 #include "runtime/exec/apply/outside_changes.h"
+#include "runtime/exec/apply/root_objects.h"
 #include "runtime/exec/apply/stage_gates.h"
 #include "runtime/exec/plan/stale/write_only_digests.h"
 #include "runtime/exec/preflight/phases.h"
@@ -39,6 +40,7 @@ class ApplyWalk : public Walk {
     bool done = false;
     bool cancelled = false;                                      // the object stays
     std::optional<std::chrono::steady_clock::time_point> since;  // it is under way
+    bool may_take_replacement = false;                           // that has the same id
     bool provisioned = false;                                    // nothing but the provider is left to ask
     std::vector<DestroyAction> actions;                          // in their order
     size_t next_action = 0;
@@ -58,10 +60,13 @@ class ApplyWalk : public Walk {
     bool held = false;      // its task waits for the destroy of the object before it
     bool needless = false;  // once all values were known nothing was left to change
     bool concluded = false;
-    TaskId task = UINT32_MAX;                // none before the instance is found
-    std::string write_only{};                // as in InstanceObject, once the change has succeeded
-    std::shared_ptr<Rereading> rereading{};  // null once that is done
-    std::optional<Value> config{};           // of a repair
+    TaskId task = UINT32_MAX;                       // none before the instance is found
+    std::string write_only{};                       // as in InstanceObject, once the change has succeeded
+    std::shared_ptr<Rereading> rereading{};         // null once that is done
+    std::optional<Value> config{};                  // of a repair
+    std::chrono::steady_clock::time_point ended{};  // its operation
+    std::optional<std::chrono::steady_clock::duration> read_after{};  // the replacement, when it was last read again
+    std::shared_ptr<std::vector<AppliedObject>> root_objects{};       // in a test; null until they are looked up
   };
 
   void found_instance(ModuleInstance& module, uint32_t resource, uint32_t row) override;
@@ -75,6 +80,7 @@ class ApplyWalk : public Walk {
   void settled() override;
   void begin() override;
 
+  std::jthread cancel_operations_on_lapse();
   void apply_changes();
   void apply_destroy();
   void take_plan();
@@ -99,16 +105,24 @@ class ApplyWalk : public Walk {
   Step<> reread(TaskId task, Planned& planned);
   void check_users_of_repairs();
   Step<> plan_repair(TaskId task, Planned& planned);
+  std::chrono::steady_clock::time_point replaced_at(const InstanceChange& change) const;
+  Step<> read_when_settled(TaskId task, Planned& planned);
+  void name_unconfirmed_parts();
   Step<> take_repair(TaskId task, Planned& planned, const Rereading& found);
   std::string_view obstacle_to_repair(TaskId task, const InstanceChange& planned, const InstanceChange& repair);
   Halt refuse_repair(TaskId task, const InstanceChange& change, std::string_view why);
   Halt wait_for_call(TaskId task, provider::Provider& provider, std::function<void()> work);
+  // --- apply_in_tests.cpp
+  Step<> spare_root_objects(TaskId task, Planned& planned, const Value& config, provider::Provider& provider);
+  bool has_created_root_object(TaskId task, const Planned& planned, const Value& created);
 
   Step<> run_destroy(Destroy& destroy);
   Step<> start_destroy(Destroy& destroy);
   // These two keep a delete from taking away an object that is still declared.
   bool has_second_address(const InstanceChange& change);
-  bool is_own_replacement(const InstanceChange& change);
+  bool is_own_replacement(Destroy& destroy);
+  void read_replacement(const Destroy& destroy, provider::Provider& provider, const ApplyInput& deleted,
+                        const std::function<void()>& then);
   void destroyed(Destroy& destroy, const ApplyOutput& output);
   void idle() override;
   InstanceObject new_object(ModuleInstance& module, uint32_t resource, const InstanceAddress& where, Value value,
@@ -143,8 +157,10 @@ class ApplyWalk : public Walk {
   std::set<NodeIndex> changed_resources_;
   ObjectsByAddress outside_changes_;
   std::deque<InstanceChange> repairs_;
-  std::set<NodeIndex> repaired_;  // blocks whose values may no longer be the planned ones
-  size_t concluded_changes_ = 0;  // creations and updates, also failed ones
+  std::set<NodeIndex> repaired_;                       // blocks whose values may no longer be the planned ones
+  std::chrono::steady_clock::time_point last_repair_;  // its end
+  size_t concluded_changes_ = 0;                       // creations and updates, also failed ones
+  std::atomic<bool> is_cancelled_ = false;             // the lease has lapsed, and providers were told to stop
 };
 
 }  // namespace pravo::runtime

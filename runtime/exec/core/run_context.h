@@ -84,6 +84,8 @@ struct RunContext {
   unsigned parallelism = 10;
   ReadSlots read_slots = ReadSlots::Common;
   std::optional<std::chrono::milliseconds> ephemeral_max_age;
+  // How long after a replacement a read of its parts may still give an old answer.
+  std::chrono::milliseconds settle_time = std::chrono::seconds(10);
   SourceCompiler* compiler = nullptr;  // null: what needs it is refused
   MarkOracle* oracle = nullptr;        // debug builds: what the mark analysis predicts
   Observer* observer = nullptr;        // may be null

@@ -13,6 +13,7 @@
 namespace pravo::runtime {
 
 class IdleProviders;
+class State;
 
 // With these, root outputs may be ephemeral, and a destroy plan ignores `prevent_destroy`.
 struct TestHooks {
@@ -28,6 +29,9 @@ struct TestHooks {
   // Called when the walk has nothing left to do, also after errors. A value that the walk did not get to is pending or
   // failed. May be empty.
   std::function<void(Interpreter&)> inspect;
+
+  // Gives the state of the root that is tested, or null if that cannot be read. Any thread may call it. May be empty.
+  std::function<const State*()> root_state;
 
   const Provider* provider(const std::string& name) const {
     const auto found = providers.find(name);

@@ -58,7 +58,7 @@ class VerdictText {
         return advise(diags_.emit(range, diag::MoveReplaced, destroy_.previous_address, address_),
                       std::string(kAvoidReplacement));
       case SecondAddress:
-        return report_use(fmt::format("`{}` manages too", other_), "the apply will refuse to delete it");
+        return report_second_address();
       case Create:
         return report_create();
       case Read:
@@ -167,10 +167,19 @@ class VerdictText {
     return out;
   }
 
-  Hazard report_use(const std::string& use, const std::string& note = {}) {
-    auto report = diags_.emit(with_.range_of(destroy_), diag::DestroyStillUsed, address_, use);
-    if (!note.empty()) report.note({}, note);
-    return advise(report,
+  // No option confirms it, since the apply would delete an object that is still declared.
+  Hazard report_second_address() {
+    diags_.emit(with_.range_of(destroy_), diag::DestroyStillUsed, address_, fmt::format("`{}` manages too", other_))
+        .address(address_)
+        .help(how_to_forget(with_, destroy_));
+    Hazard out = hazard("", Hazard::Sign::Contradiction);
+    out.object.reset();
+    out.confirmations.clear();
+    return out;
+  }
+
+  Hazard report_use(const std::string& use) {
+    return advise(diags_.emit(with_.range_of(destroy_), diag::DestroyStillUsed, address_, use),
                   destroy_.action == Action::Delete ? how_to_forget(with_, destroy_) : std::string(kAvoidReplacement));
   }
 
@@ -198,8 +207,9 @@ std::string how_to_forget(const FinishedPlan& with, const InstanceChange& destro
   // A `removed` block takes neither one instance, nor a block that is still declared.
   if (is_specification || declared_block(with.graph, destroy.address.resource) != kNoNode)
     return fmt::format("to keep the object, first run `pravoc state rm {}`", shell_word(stored));
-  return fmt::format("to keep the object, forget that address with a `removed` block that has `destroy = false`{}",
-                     address.find('[') == std::string::npos ? "" : " and no instance keys");
+  return fmt::format(
+      "to keep the object, forget that address with a `removed` block that has `lifecycle {{ destroy = false }}`{}",
+      address.find('[') == std::string::npos ? "" : " and no instance keys");
 }
 
 void add_objections(const FinishedPlan& with, std::span<const Verdict> verdicts, std::vector<Hazard>& out) {

@@ -22,9 +22,9 @@ struct Objection {
     MoveWithoutDestination,
     ModuleKey,
     DeferredRead,
+    SecondAddress,
     // Each of these is reported only if nothing before it is.
     ReplacedMove,
-    SecondAddress,
     Create,
     Read,
     Content,

@@ -215,7 +215,10 @@ ApplyPhase::ApplyPhase(const WalkParts& walk) : walk_(walk) {
     if (result.status == PreflightStatus::Waiting) waiting_[result.address].rules.insert(result.rule);
     if (result.status == PreflightStatus::Passed) passed_.emplace(result.address, result.rule);
   }
-  if (!walk.plan.preflight.checks.empty()) checker_.emplace(walk, true, false);
+  // The rules also name the object of a repair, for its recovery.
+  const auto may_be_repaired = [](const runtime::InstanceChange& change) { return !change.reread.empty(); };
+  if (!walk.plan.preflight.checks.empty() || std::ranges::any_of(walk.plan.changes, may_be_repaired))
+    checker_.emplace(walk, true, false);
 }
 
 runtime::Step<> ApplyPhase::admits(runtime::TaskId task, const runtime::InstanceChange& change, passes::NodeIndex node,

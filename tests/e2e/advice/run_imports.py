@@ -74,7 +74,7 @@ class Configurations(Advised):
         self.deploy({"depot/main/blob/x": "", "main.tf": item("a", "x")})
         new = item("a", "x", kind="blob")
         said = self.plan(new + moved(A, "depot_blob.a"), code=1)
-        body = last_quoted(offered(said, "with a `removed` block that has `lifecycle { destroy = false }`"))
+        body = last_quoted(offered(said, "from the state with a `removed` block that has `lifecycle { destroy = false }`"))
         self.write(new + block("removed", f"from = {A}", " ".join(body.split())) + importing("depot_blob.a"))
         self.apply()
         self.assert_kept("x", "x")

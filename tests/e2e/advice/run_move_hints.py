@@ -60,7 +60,8 @@ class Hints(Advised):
     def test_a_joiner_gets_nothing_of_a_leaver(self):
         def people(*names):
             return (secret("password", each(*names)) + item("account", "each.key", each(*names), "key") +
-                    item("shared", "default", each(*names), "blob") + call("person", "each.key", each(*names)))
+                    item("shared", "default", each(*names) + "\nzone = each.key", "blob") +
+                    call("person", "each.key", each(*names)))
 
         self.check(people("stays", "leaver"), people("stays", "joiner"), [])
         self.check(secret("leaver"), secret("joiner"), [])

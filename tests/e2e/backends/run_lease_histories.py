@@ -11,12 +11,12 @@ import lease_histories
 
 class Lockfile(lease_histories.Histories):
     make_fixture = fixture_s3.Fixture
-    faults = ["suspend"]
+    faults = ["suspend", "outage"]
 
 
 class Table(lease_histories.Histories):
     make_fixture = fixture_s3.DynamoFixture
-    faults = ["kill"]
+    faults = ["partition"]
 
 
 class NoLock(lease_histories.Histories):

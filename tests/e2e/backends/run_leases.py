@@ -3,6 +3,7 @@
 """What a lease lets the next run do, and what it does not."""
 import json
 import signal
+import threading
 import time
 import unittest
 
@@ -10,7 +11,9 @@ import fixture_gcs
 from contract import RELEASE
 from contract_journal import MANY, is_for_journal
 from fixtures import BackendCase, mentions, wait_until
-from proxy import Fault
+from lease_histories import BEATING, beats
+from proxy import Fault, no_fault
+from unconfirmed import stopped_creates
 
 JOB = {"GITHUB_RUN_ID": "7", "GITHUB_REPOSITORY": "acme/shop", "GITHUB_SERVER_URL": "https://bot:hush@git.example.com"}
 
@@ -89,7 +92,73 @@ class Leases(BackendCase):
         def cut_off(_running):
             self.proxy.before = lambda exchange: Fault.ERROR if mentions(exchange.request, "lease-") else None
             time.sleep(3.5)
+            self.proxy.before = no_fault
         self.stops_after(cut_off)
+
+    def test_an_outage_of_the_store_is_no_silence_of_the_holder(self):
+        holder, queued = self.checkout(BEATING), self.checkout(BEATING, (own := self.new_proxy()).port)
+        running = self.hold(holder, lease="4s")
+        waiting = queued.start("apply", "-auto-approve", "-lock-timeout=60s")
+        wait_until(waiting.awaited_id, "the second run waits")
+        back = {self.proxy: threading.Event(), own: threading.Event()}
+        for proxy, event in back.items():
+            proxy.before = lambda exchange, event=event: event.wait() and None
+        time.sleep(5)
+        back[own].set()
+        time.sleep(1)
+        back[self.proxy].set()
+        self.open_gate(holder)
+        self.assertEqual(running.finish(1).diagnostics("error"), ["state-lock-lost"], running.result)
+        self.assertIn("0 destroyed", waiting.finish().output)
+        self.assertNotIn("lock-left-behind", waiting.result.output)
+
+    def test_the_command_of_a_holder_that_is_cut_off_stops_first(self):
+        holder, successor = self.checkout(BEATING), self.checkout(BEATING, self.fixture.port)
+        holder.environment["RUN"] = "holder"
+        running = self.hold(holder, lease="4s")
+        wait_until(lambda: list(holder.path.glob(".terraform/journals/*/*.uploaded")), "the journal is uploaded")
+        self.proxy.before = lambda exchange: Fault.RESET
+        successor.apply("-lock-timeout=60s", RUN="successor")
+        self.proxy.before = no_fault
+        self.assertIn("has lost its lease", " ".join(running.finish(1).output.split()))
+        self.assertEqual(beats(self.top), ["holder", "successor"])
+
+    def test_a_holder_that_is_cut_off_cancels_its_operations(self):
+        holder = self.checkout('resource "ledger_object" "a" { label = "a" }')
+        running = holder.start("apply", "-auto-approve", LEDGER_STALL="2", PRAVO_LEASE_DURATION="3s")
+        self.addCleanup(running.kill)
+        wait_until(self.real_objects, "the create is under way")
+        self.proxy.before = lambda exchange: Fault.RESET
+        time.sleep(2.5)
+        self.proxy.before = no_fault
+        self.assertIn("context canceled", running.finish(1).output)
+        self.assertEqual(stopped_creates(holder.apply(code=1).output), ["ledger_object.a"])
+
+    def test_a_run_that_stops_for_unconfirmed_creates_keeps_terraform_out(self):
+        text = 'resource "ledger_object" "a" { label = "a" }'
+        running = self.checkout(text).start("apply", "-auto-approve", LEDGER_STALL="2", PRAVO_LEASE_DURATION="2s")
+        wait_until(self.real_objects, "the create is under way")
+        running.kill()
+        dead = self.lock()
+        successor = self.checkout(text)
+        for command in ["apply", "-auto-approve"], ["plan"], ["apply", "-auto-approve"]:
+            self.assertIn("create-unconfirmed", successor.run(*command, code=1).diagnostics("error"))
+            self.assertEqual(self.lock(), dead)
+        successor.run("recover", f"-adopt=ledger_object.a={next(iter(self.real_objects()))}")
+        successor.apply()
+        self.assertEqual(self.objects(), ["default.tfstate"])
+
+    def test_a_run_that_resumes_beside_its_successor_leaves_no_lock(self):
+        holder, successor = self.checkout(RELEASE), self.checkout(RELEASE)
+        running = self.hold(holder, lease="3s")
+        wait_until(lambda: list(holder.path.glob(".terraform/journals/*/*.uploaded")), "the journal is uploaded")
+        running.process.send_signal(signal.SIGSTOP)
+        later = self.hold(successor, "-lock-timeout=60s")
+        running.process.send_signal(signal.SIGCONT)
+        running.finish(1)
+        self.open_gate(successor)
+        later.finish()
+        self.assertNotIn("default.tflock", self.objects())
 
     def test_no_provisioner_starts_once_the_journal_is_refused(self):
         holder = self.checkout(RELEASE.replace('resource "ledger_object" "second" {\n  label', """

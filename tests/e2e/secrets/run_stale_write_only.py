@@ -91,7 +91,7 @@ class Routes(WarningCase):
         self.start(DATABASES + 'variable "n" { default = 1 }\nephemeral "random_password" "p" { length = 20 }\n' +
                    "".join(item(name, new, "count = var.n", f'label = "{name}${{count.index}}"')
                            for name in ("role", "store")) +
-                   item("other", f'var.n > 5 ? {new} : "fixed"'))
+                   item("other", f'var.n > 5 ? {new} : "fixed"', 'label = "other"'))
         self.says("plan -var=n=2", "[secret-diverges]")
         self.assertNotIn("safe_item.other", self.says(
             "plan -replace=safe_item.role[0]", "raise `secret_wo_version` of `safe_item.store[0]`", code=1

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "ir/base/duration.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/load.h"
@@ -76,10 +77,6 @@ std::string_view lock_operation(RunOperation operation) {
       return "recover";
   }
   return {};
-}
-
-void report_cache_error(const RunHost& host, const std::string& error) {
-  if (!error.empty()) host.notice("the cache of no-ops was not saved: " + error);
 }
 
 }  // namespace
@@ -316,6 +313,14 @@ bool Run::open_state() {
   if (const auto age = settings_.ephemeral_max_age ? settings_.ephemeral_max_age : plan_settings_.ephemeral_max_age;
       age && age->count() > 0 && !settings_.eager_ephemeral)
     context.ephemeral_max_age = age;
+  if (const std::string text = host_.environment.get("PRAVO_SETTLE_TIME"); !text.empty()) {
+    const std::optional<std::chrono::milliseconds> time = parse_timeout(text);
+    if (!time) {
+      diags.emit({}, diag::InvalidEnvironment, "PRAVO_SETTLE_TIME must be a duration such as `30s`");
+      return false;
+    }
+    context.settle_time = *time;
+  }
   context.deployment = settings_.deployment;
   context.log = log_.get();
   context.likely_secrets = [this] { return likely_secrets(*compilation_); };
@@ -352,6 +357,10 @@ void Run::record_local_backend() {
   diags.append(std::move(problems));
 }
 
+void Run::report_cache_error(const std::string& error) const {
+  if (!error.empty()) host_.notice("the cache of no-ops was not saved: " + error);
+}
+
 // Lineages do not tell two states apart if both are new, or one is a copy of the other.
 std::string Run::backend_digest() const { return state_->is_remote() ? runtime::sha256_hex(state_->read_path()) : ""; }
 
@@ -372,7 +381,7 @@ runtime::PlanResult Run::make_plan(runtime::PlanOptions options, runtime::State 
   std::optional<runtime::NoOpCache> cache = open_no_op_cache(context_->environment, prior, plan_settings_.max_age,
                                                              is_incremental || plan_settings_.incremental);
   // The operations of a killed apply may still be in progress, so no read is remembered.
-  if (cache && is_recovered_) report_cache_error(host_, cache->suspend());
+  if (cache && is_recovered_) report_cache_error(cache->suspend());
   if (!cache || is_recovered_) return runtime::make_plan(*context_, *providers_, options, std::move(prior), diags);
   const uint64_t serial = prior.serial;
   const auto read_again = [this] {
@@ -384,7 +393,7 @@ runtime::PlanResult Run::make_plan(runtime::PlanOptions options, runtime::State 
   };
   runtime::PlanResult result =
       plan_with_cache(*context_, *providers_, options, std::move(prior), *cache, read_again, diags);
-  report_cache_error(host_, cache->save(serial));
+  report_cache_error(cache->save(serial));
   return result;
 }
 

@@ -133,6 +133,7 @@ class Run {
   bool lock();
   void keep_errors(const Diagnostics& reported);
   void record_local_backend();
+  void report_cache_error(const std::string& error) const;
   void hide_secrets_of(const runtime::Plan& plan);
   bool complete_policy(runtime::PlanOptions& options);
   // Checks that the plan fits this configuration, state and policies, and takes its variables.

@@ -73,14 +73,17 @@ runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
   // A saved plan has no `max_age`, so expiry is left to the next plan.
   std::optional<runtime::NoOpCache> cache =
       open_no_op_cache(context_->environment, plan.prior, std::chrono::milliseconds::max(), /*create=*/false);
-  if (cache) report_cache_error(host_, cache->suspend());
+  if (cache) report_cache_error(cache->suspend());
   runtime::ApplyResult result = runtime::apply_plan(*context_, *providers_, plan, *writer, diags);
   hide_secrets_of(plan);
   if (cache && result.ok && !is_recovered_) {
     runtime::invalidate_after_apply(*cache, plan, result.state);
-    report_cache_error(host_, cache->save(result.state.serial));
+    report_cache_error(cache->save(result.state.serial));
   }
   result.ok = result.ok && conclude_unconfirmed(unconfirmed_, plan, *state_, diags);
+  if (result.ok && plan.mode != runtime::PlanMode::RefreshOnly && !plan.partial() &&
+      purpose_.operation == RunOperation::Apply)
+    state_->settle_takeover();
   return result;
 }
 

@@ -36,6 +36,9 @@ struct SuiteContext {
   std::map<const load::Configuration*, std::unique_ptr<TestedModule>> modules;
   std::string workspace;
   mutable CreatedObjects created;
+  // The state of the root that is tested. It is read when a run first creates a real object.
+  mutable std::once_flag reads_root_state;
+  mutable std::optional<runtime::State> root_state;
 
   int interrupts() const { return host.signals.stop == nullptr ? 0 : host.signals.stop->load(); }
   std::string_view text(const load::Name& name) const { return compilation->names.text(name.id); }

@@ -7,8 +7,22 @@
 #include "runtime/validate/validate.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/secrets/find_sources.h"
+#include "tools/driver/state/state_session.h"
 
 namespace pravo::driver {
+
+namespace {
+
+// A test needs no backend, so a state that cannot be read is no error.
+const runtime::State* state_of_root(const SuiteContext& suite) {
+  std::call_once(suite.reads_root_state, [&] {
+    const StateHost quiet{suite.host, suite.settings.variables, {}, [](const SourceManager&, const Diagnostics&) {}};
+    if (std::optional<ReadState> read = read_state(quiet, "")) suite.root_state = std::move(read->state);
+  });
+  return suite.root_state ? &*suite.root_state : nullptr;
+}
+
+}  // namespace
 
 // The factories are shared, and with them the schemas of plugins.
 TestWorker::TestWorker(const SuiteContext& suite) : suite_(suite) {
@@ -38,6 +52,7 @@ runtime::RunContext TestWorker::context(const PreparedRun& run, runtime::TestHoo
   out.log = suite_.host.log;
   out.doubles = run.doubles.get();
   hooks.providers = run.providers;
+  hooks.root_state = [this] { return state_of_root(suite_); };
   out.test = &hooks;
   if (is_verbose()) {
     secret_sources_.emplace(passes::SecretSources{{out.program, nullptr}, secret_names_});

@@ -160,8 +160,9 @@ Step<const Schema*> Orphans::find_schema(TaskId task, const Orphan& orphan) {
         .emit({}, diag::UnknownResourceType, provider_address, mode_words(ResourceMode::Managed),
               orphan.address.resource.type)
         .help("the state contains an object of this type; use a provider version that supports it, " +
-              (with_.has_paths ? fmt::format("or forget the object with `pravoc state rm {}`", shell_word(text))
-                               : "or forget the object with a `removed` block that has `destroy = false`"))
+              (with_.has_paths
+                   ? fmt::format("or forget the object with `pravoc state rm {}`", shell_word(text))
+                   : "or forget the object with a `removed` block that has `lifecycle { destroy = false }`"))
         .address(text);
     return Halt::Failed;
   }

@@ -46,7 +46,7 @@ class Members(ProjectCase):
     def test_a_removed_block_whose_members_are_still_declared(self):
         self.start(self.grant("a", '"base"') + self.grant("b", '"base", "admin"'))
         self.write(self.grant("b", '"base", "admin"'))
-        self.says("apply -auto-approve", "[delete-refused]", code=1)
+        self.refused("destroy-still-used", "apply", "-auto-approve")
         self.assertEqual(self.policies(), ["admin", "base"])
 
     def test_separate_members_are_not_one_object(self):

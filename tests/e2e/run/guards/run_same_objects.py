@@ -2,6 +2,7 @@
 """What is one object, or resembles one, for a provider without rules."""
 import unittest
 
+from advice import follow, last_quoted, offered
 from blocks import imported, resource
 from depot import Depot, item, later
 from project_case import block
@@ -33,12 +34,28 @@ class SameObjects(Depot):
         kept = item("a", "x", kind="blob")
         first = self.change(kept + item("b", "x", "depends_on = [depot_blob.a]", "blob"), kept, OFF)
         self.assertEqual(first.findings, [("warning", "managed-twice", "depot_blob.b")])
-        self.assertEqual(self.apply(OFF, code=1).findings, [("error", "delete-refused", "depot_blob.b"),
-                                                            ("warning", "destroy-still-used", "depot_blob.b")])
-        self.assertTrue(self.has("x"))
-        self.pravoc("plan", "-out=saved", "-allow-destroy=depot_blob.b")
-        self.pravoc("apply", "saved")
-        self.assertFalse(self.has("x"))
+        refusal = self.refused("destroy-still-used", "apply", "-auto-approve", OFF, "-allow-destroy=depot_blob.b")
+        setting = last_quoted(offered(refusal, "forget that address with a `removed` block that has `{}`"))
+        self.write(kept + block("removed", "from = depot_blob.b", setting))
+        self.apply(OFF)
+        self.assertEqual((self.has("x"), self.names()), (True, ["a"]))
+
+    def test_one_of_two_addresses_gets_another_name(self):
+        def both(name):
+            return item("a", "x", kind="blob") + item("b", name, "depends_on = [depot_blob.a]", "blob")
+        self.change(both("x"), both("y"), OFF)
+        follow(self.project, self.refused("destroy-still-used", "plan"), "first run `pravoc state rm {}`")
+        self.apply()
+        self.assertTrue(self.has("x") and self.has("y"))
+
+    def test_only_the_apply_finds_the_second_address(self):
+        first = "lifecycle { create_before_destroy = true }"
+        self.change(item("a", "x", first, "blob") + resource("terraform_data.user", "input = depot_blob.a.id"),
+                    item("b", "x", first, "blob") + resource("terraform_data.user", "input = depot_blob.b.id"))
+        follow(self.project, self.says("apply -auto-approve", "[delete-refused]", code=1),
+               "run `pravoc state rm {}`, and apply again")
+        self.apply()
+        self.assertEqual((self.has("x"), self.names()), (True, ["b", "user"]))
 
     def test_a_replacement_turns_out_to_be_the_old_object(self):
         text = item("a", "x", "lifecycle { create_before_destroy = true }", "blob")
@@ -46,6 +63,15 @@ class SameObjects(Depot):
         self.says(f"apply -auto-approve -replace=depot_blob.a {OFF}", "is the same object", "[replaced-in-place]")
         self.assertTrue(self.has("x"))
         self.pravoc("plan", "-detailed-exitcode")
+
+    def test_the_delete_of_the_old_object_takes_its_replacement(self):
+        def in_zone(zone):
+            return item("a", "x", f'zone = "{zone}"\nlifecycle {{ create_before_destroy = true }}', "blob")
+        self.change(in_zone("main"), in_zone("other"))
+        self.assertEqual(self.apply().findings, [])
+        self.write(in_zone("other/."))
+        self.assertEqual(self.apply(OFF, code=1).findings, [("error", "replacement-deleted", "depot_blob.a")])
+        self.says("apply -auto-approve", "1 added, 0 changed, 0 destroyed")
 
     def test_a_password_that_only_an_output_uses(self):
         text = password("LABEL") + block('output "o"', "value = random_password.LABEL.result", "sensitive = true")

@@ -134,7 +134,7 @@ class Invalidation(Incremental):
         self.apply("-incremental")
         self.assertEqual((self.changes(), self.calls()), ({}, ["blob same"] * 2))
         self.write(kept)
-        self.apply("-incremental", "-allow-destroy=depot_blob.b")
+        self.apply("-destroy", "-target=depot_blob.b")
         self.assertEqual(self.changes(), {"depot_blob.a": "create"})
 
     def test_a_killed_destroy(self):

@@ -5,8 +5,10 @@
 import unittest
 
 import parts
+import repair_histories
 from parts import resource
 from project_case import block
+from proxy import HttpConnection, Proxy
 
 REPLACE = "-replace=aws_lambda_function.a"
 
@@ -62,6 +64,43 @@ class Secrets(parts.OnServers):
     def test_each_object_in_turn(self):
         self.start(parts.VAULT)
         self.replace_each()
+
+    def lag(self, reads):
+        """The next reads of the secret get the answer that the last plan got."""
+        proxy = self.enterContext(Proxy(HttpConnection, int(self.vault.address.split(":")[1])))
+        self.environment["VAULT_ADDR"] = f"http://127.0.0.1:{proxy.port}"
+        answers = []
+
+        def repeat(exchange):
+            if exchange.request.startswith(b"GET /v1/apps/a "):
+                if exchange.reply.startswith(b"HTTP/1.1 200"):
+                    answers[:] = [exchange.reply] * reads
+                elif answers:
+                    exchange.reply = answers.pop()
+        proxy.after = repeat
+
+    def test_a_stale_read_is_repeated(self):
+        self.lag(reads=1)
+        self.start(self.mount + self.secret())
+        said = self.says(f"apply -auto-approve {self.replace}", "[part-restored]", PRAVO_SETTLE_TIME="2s")
+        self.assertNotIn("[part-unconfirmed]", said)
+        self.assertEqual(self.stored(), {"a": "1"})
+
+    def test_a_longer_lag_leaves_the_part_named(self):
+        self.lag(reads=2)
+        self.start(self.mount + self.secret())
+        self.says(f"apply -auto-approve {self.replace}", "`vault_kv_secret.a` may still be lost", "[part-unconfirmed]",
+                  PRAVO_SETTLE_TIME="2s")
+        self.says("plan", "1 to add")
+        self.says("plan", "[invalid-environment]", code=1, PRAVO_SETTLE_TIME="soon")
+
+    def test_an_update_that_changes_its_object_does_not_wait(self):
+        self.start(self.mount + resource("vault_policy.a", 'name = "a"', 'policy = "# ${vault_mount.a.accessor}"'))
+        said = self.says(f"apply -auto-approve {self.replace}", "1 changed", PRAVO_SETTLE_TIME="1h")
+        self.assertNotIn("[part-unconfirmed]", said)
+
+    def test_a_killed_repair_heals(self):
+        repair_histories.kill_during_repairs(self, seeds=range(4))
 
     def test_strict_accepts_what_is_restored_and_nothing_else(self):
         self.start(parts.VAULT)

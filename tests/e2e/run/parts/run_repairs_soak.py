@@ -5,10 +5,15 @@
 import unittest
 
 import parts
+import repair_histories
 
 
 class Replacements(parts.OnServers):
-    providers = ("aws", "kubernetes")
+    providers = ("aws", "kubernetes", "vault")
+
+    def test_kills_during_repairs(self):
+        self.use_vault()
+        repair_histories.kill_during_repairs(self, seeds=range(4, 24))
 
     def test_aws(self):
         self.use_moto()
