@@ -29,19 +29,19 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates git zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The lint compares with the commit in tools/lint/baseline.txt.
           fetch-depth: 0
       - uses: ./.github/actions/toolchain
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             build/peers
             build/javascript
           key: peers-${{ hashFiles('tools/scripts/peers.sh', 'tools/lint/package.json') }}
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: |
             ~/.cache/ccache
@@ -50,7 +50,7 @@ jobs:
           restore-keys: debian12-
       - run: .ci/run
       # Also after a failure: the run that fixes it compiles nearly the same sources.
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: always()
         with:
           path: |
@@ -71,11 +71,11 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates git zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/ccache
           key: debian13-${{ github.sha }}

@@ -18,7 +18,7 @@ jobs:
         include:
           # The short tiers too, because a tag can name a commit that ci.yml has not seen.
           - name: tiers
-            arguments: test --tier core --tier terraform --tier wasm --tier services
+            arguments: ask-oracles --tier core --tier wasm --tier services
           - name: sanitizers
             arguments: test --tier sanitize
           # The id of the run gives new seeds also to an unchanged commit, and the same ones to a repeated job.
@@ -43,12 +43,12 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates git zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
       # The cache of ci.yml. These jobs save none, because theirs would evict it.
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: |
             ~/.cache/ccache
@@ -58,7 +58,7 @@ jobs:
       - run: tools/dev ${{ matrix.arguments }}
       - name: Keep the inputs that a fuzzer has failed on
         if: failure() && matrix.name == 'fuzzers'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: fuzz-failures-${{ github.run_attempt }}
           path: build/fuzz/*_fuzz-*

@@ -23,7 +23,7 @@ jobs:
       changes: ${{ steps.plan.outputs.changes }}
       destroys: ${{ steps.plan.outputs.destroys }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - uses: OWNER/pravo@v0.7.0
@@ -57,7 +57,7 @@ jobs:
           pravoc show -json "$file" | jq -r '
             "changes=\(any(.roots[]; .status == "changes"))",
             "destroys=\(any(.roots[].changes[]; (.action == "destroy" or .action == "replace") and (.harmless | not)))"' >> "$GITHUB_OUTPUT"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: changes-${{ github.sha }}-${{ steps.plan.outputs.digest }}
           path: ${{ runner.temp }}/changes.json
@@ -94,11 +94,11 @@ jobs:
           }
           [ "$DESTROYS" = false ] || verify destroy
           [ "$UNATTENDED" = true ] || verify "${PRAVO_ENVIRONMENT:-shared}"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - uses: OWNER/pravo@v0.7.0
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: changes-${{ github.sha }}-${{ needs.plan.outputs.digest }}
           path: ${{ runner.temp }}

@@ -23,7 +23,7 @@ jobs:
     outputs:
       stages: ${{ steps.list.outputs.stages }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - uses: OWNER/pravo@v0.7.0
@@ -109,7 +109,7 @@ jobs:
     permissions:
       contents: write # for the tags `applied` and `applying/COMMIT`
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: |

@@ -10,7 +10,7 @@ jobs:
   drift:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: OWNER/pravo@v0.7.0
       # Log in to your cloud here, with a role that can only read.
       - run: pravoc init ./...
