@@ -11,7 +11,8 @@ option(PRAVO_SANITIZE "build with AddressSanitizer and UndefinedBehaviorSanitize
 option(PRAVO_TIDY "run clang-tidy on every source, findings are errors" OFF)
 option(PRAVO_FUZZ "build the *_fuzz.cpp entries with libFuzzer (needs clang)" OFF)
 option(PRAVO_TESTS "build the tests" ON)
-set(PRAVO_BATCH 24 CACHE STRING "sources compiled at a time; 1: each alone, and without the precompiled header")
+option(PRAVO_BATCHES "compile the sources in batches, with a precompiled header" ON)
+set(PRAVO_EDITED "" CACHE STRING "sources that are compiled alone, so that the next edit does not compile their batch")
 
 # All that must be built before clang-tidy can read a source.
 add_custom_target(pravo_generated_headers)
@@ -77,20 +78,17 @@ pravo_tool(pravoc
   LIBRARIES pravo_static pravo_driver pravo::edit)
 pravo_tool(pravoc-provider
   LIBRARIES pravo_runtime)
-# Debian's shared C++ library is older than the compiler's, and loading it would cost at every start.
 if(NOT PRAVO_SANITIZE)
-  target_link_options(pravoc_lib INTERFACE -static-libstdc++ -static-libgcc)
-  target_link_options(pravoc-provider_lib INTERFACE -static-libstdc++ -static-libgcc)
-  target_link_options(pravo_grpc PRIVATE -static-libstdc++ -static-libgcc -Wl,--exclude-libs,ALL)
+  target_link_options(pravo_grpc PRIVATE -Wl,--exclude-libs,ALL)
 endif()
 
 pravo_tool(barerun LIBRARIES pravo_runtime)
 
 # `bin/pravoc` of the tarball. Without a C library, the compiler must generate no call into one.
-if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
+if(CMAKE_BUILD_TYPE MATCHES "^(Release|Dev)$" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
   add_executable(pravoc-launcher tools/launcher/main.cpp)
   set_target_properties(pravoc-launcher PROPERTIES POSITION_INDEPENDENT_CODE OFF)
-  target_compile_options(pravoc-launcher PRIVATE -fno-builtin -fno-exceptions -fno-stack-protector -fno-pie)
+  target_compile_options(pravoc-launcher PRIVATE -O2 -fno-builtin -fno-exceptions -fno-stack-protector -fno-pie)
   target_link_options(pravoc-launcher PRIVATE -static -nostdlib -s)
 endif()
 

@@ -4,7 +4,7 @@
 # Only the system's Python has the modules that tools/dev installs. A version manager's is also much slower.
 set(Python3_EXECUTABLE /usr/bin/python3)
 
-cmake_path(REPLACE_FILENAME PROJECT_BINARY_DIR wasm/bin/pravoc.js OUTPUT_VARIABLE wasm_program)
+cmake_path(REPLACE_FILENAME PROJECT_BINARY_DIR wasm-dev/bin/pravoc.js OUTPUT_VARIABLE wasm_program)
 set(test_environment
   "PRAVOC=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE:pravoc>>"
   "PRAVOC_WITH_TEST_PROVIDER=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE_DIR:pravoc>/pravoc_with_test_provider>"
@@ -34,16 +34,30 @@ if(PRAVO_SANITIZE)
   set(time_factor 4)
 endif()
 
+# The processor time that each test may take, in seconds. CTest starts the tests with the largest budgets first.
+set(default_budget 15)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/budgets.txt")
+file(STRINGS "${CMAKE_CURRENT_SOURCE_DIR}/budgets.txt" budgets REGEX "^[a-z]")
+foreach(line IN LISTS budgets)
+  string(REGEX MATCH "^([^ ]+) +([0-9]+)$" line "${line}")
+  set("budget_of_${CMAKE_MATCH_1}" ${CMAKE_MATCH_2})
+endforeach()
+
 # pravo_test(NAME LABELS TIMEOUT COMMAND...). The launcher reports a test that skipped a part as skipped, or as failed in CI.
 # A test whose labels name no tier is a core test.
 function(pravo_test name labels timeout)
   if(NOT labels MATCHES "(^|;)(core|terraform|wasm|services|soak|lint)(;|$)")
     list(APPEND labels core)
   endif()
+  set(budget ${default_budget})
+  if(DEFINED "budget_of_${name}")
+    set(budget ${budget_of_${name}})
+  endif()
   add_test(NAME ${name} COMMAND "${Python3_EXECUTABLE}" -S "${CMAKE_CURRENT_SOURCE_DIR}/support/launch.py" ${ARGN})
   math(EXPR timeout "${timeout} * ${time_factor}")
   set_tests_properties(${name} PROPERTIES
-    ENVIRONMENT "${test_environment}"
+    ENVIRONMENT "${test_environment};PRAVO_TEST=${name};PRAVO_BUDGET=${budget}"
+    COST ${budget}
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
     SKIP_RETURN_CODE 77
     LABELS "${labels}"
@@ -124,8 +138,7 @@ endforeach()
 
 # run_*.py and run_*.sh drive the program. The labels are the folders they lie in, plus what a line
 #   # ctest-labels: core terraform
-# says; `# ctest-timeout: 600` sets the limit in seconds. `# ctest-cost: 100` starts a test of about that many seconds
-# early, also before CTest has timed it. support/launch.py says how they skip.
+# says; `# ctest-timeout: 600` sets the limit in seconds. support/launch.py says how they skip.
 file(GLOB_RECURSE runners CONFIGURE_DEPENDS
   "${CMAKE_CURRENT_SOURCE_DIR}/run_*.py" "${CMAKE_CURRENT_SOURCE_DIR}/run_*.sh")
 foreach(runner IN LISTS runners)
@@ -140,8 +153,7 @@ foreach(runner IN LISTS runners)
   string(REPLACE "/" ";" folders "${folders}")
   set(note_labels "")
   set(note_timeout 600)
-  set(note_cost 0)
-  file(STRINGS "${runner}" notes REGEX "^# ctest-(labels|timeout|cost):")
+  file(STRINGS "${runner}" notes REGEX "^# ctest-(labels|timeout):")
   foreach(note IN LISTS notes)
     string(REGEX MATCH "^# ctest-([a-z]+): *(.*)" note "${note}")
     string(REPLACE " " ";" note_${CMAKE_MATCH_1} "${CMAKE_MATCH_2}")
@@ -158,11 +170,20 @@ foreach(runner IN LISTS runners)
   endif()
   list(APPEND note_labels ${folders})
   pravo_test(${name} "${note_labels}" ${note_timeout} "${interpreter}" "${runner}")
-  set_property(TEST ${name} PROPERTY COST ${note_cost})
   # The suites of the language server run a second time, on the WebAssembly server. Other commands stay native.
   if(folder STREQUAL "e2e/lsp" AND NOT script MATCHES "^(neovim|vscode)$")
     pravo_test(wasm.${name} wasm ${note_timeout} env "PRAVOC_LSP=${wasm_program}" "${interpreter}" "${runner}")
   endif()
+endforeach()
+
+# Sessions are data files: commands, and what they must print (support/sessions.py).
+file(GLOB_RECURSE sessions CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/e2e/*.session")
+foreach(session IN LISTS sessions)
+  file(RELATIVE_PATH path "${CMAKE_CURRENT_SOURCE_DIR}/e2e" "${session}")
+  string(REGEX REPLACE "\\.session$" "" name "${path}")
+  string(REPLACE "/" "." name "${name}")
+  pravo_test(${name} "e2e;core;terraform" 600 "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/support/sessions.py"
+    "${session}")
 endforeach()
 
 # Checks of the sources themselves.

@@ -14,8 +14,8 @@ namespace pravo {
 namespace {
 
 bool is_version_digit(char c) { return c >= '0' && c <= '9'; }
-bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-bool is_label(char c) { return is_version_digit(c) || is_letter(c) || c == '-' || c == '~'; }
+bool is_ascii_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+bool is_label(char c) { return is_version_digit(c) || is_ascii_letter(c) || c == '-' || c == '~'; }
 
 // Dot-separated parts of letters, digits, `-` and `~`, none empty.
 bool are_labels(std::string_view text) {
@@ -61,7 +61,7 @@ std::optional<Version> parse_version(std::string_view text) {
   // The dash before a prerelease may be left out where that begins with a letter: 1.0beta.
   if (text.front() == '-')
     text.remove_prefix(1);
-  else if (!is_letter(text.front()) && text.front() != '~')
+  else if (!is_ascii_letter(text.front()) && text.front() != '~')
     return std::nullopt;
   if (!are_labels(text)) return std::nullopt;
   version.prerelease = text;

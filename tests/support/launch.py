@@ -6,6 +6,8 @@ reported as skipped, unless it also failed. In CI a skip is a failure.
 
 The external corpora are not part of the repository. The core tier does not read them, and elsewhere their absence
 is a skip even in CI, unless PRAVO_SHARED names their folder. Such a skip mentions PRAVO_SHARED.
+
+The processor time of the test and its budget (tests/budgets.txt) go to `processor-times` in the build tree.
 """
 import os
 import re
@@ -22,7 +24,7 @@ FAILURE_LINE = re.compile(rb"FAILED\b")
 
 
 def test_environment():
-    environment = dict(os.environ)
+    environment = {name: value for name, value in os.environ.items() if name != "PRAVO_TEST"}
     if not peers.enabled("terraform"):
         environment.pop("PRAVO_SHARED", None)
         return environment
@@ -30,6 +32,19 @@ def test_environment():
     environment["PATH"] = os.pathsep.join(
         map(str, [peers.DIRECTORY / "bin", os.environ.get("PATH", os.defpath), peers.DIRECTORY / "moto/bin"]))
     return environment
+
+
+def record_time(name):
+    times = os.times()
+    with open(os.path.join(os.environ["PRAVO_BINARY_DIR"], "processor-times"), "a") as file:
+        print(f"{times.children_user + times.children_system:.1f} {os.environ['PRAVO_BUDGET']} {name}", file=file)
+
+
+def tell_repetition(name):
+    """The rotation selects the seeds of generated cases (sampling.py)."""
+    if rotation := os.environ.get("PRAVO_ROTATION"):
+        tier = "wasm" if name.startswith("wasm.") else os.environ["PRAVO_TIER"]
+        print(f"To repeat it: PRAVO_ROTATION={rotation} tools/dev test --tier core --tier {tier} -R '^{name}$'")
 
 
 def main(command):
@@ -41,6 +56,10 @@ def main(command):
             if found := SKIP_LINE.search(line):
                 reasons.append(found[1].decode(errors="replace"))
             failed = failed or bool(FAILURE_LINE.match(line))
+    if name := os.environ.get("PRAVO_TEST"):
+        record_time(name)
+        if test.returncode not in (0, SKIP_EXIT_CODE):
+            tell_repetition(name)
     if test.returncode < 0:
         print(f"the test was killed by signal {-test.returncode}")
         return 128 - test.returncode

@@ -34,6 +34,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 # -O2: -O3 makes the binary larger and slower to start, for no gain in the hot loops. Debug is optimised a little,
 # because goldens under the sanitizers take minutes at -O0; -O1 takes nearly twice as long to compile as -Og.
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
+set(CMAKE_CXX_FLAGS_DEV "-O1 -DNDEBUG")
+set(CMAKE_C_FLAGS_DEV "-O1 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-Og -g1 -fno-omit-frame-pointer")
 
 # A value is two words that are written one by one; reading both at once right after that makes the processor wait.
@@ -73,7 +75,13 @@ if(NOT EMSCRIPTEN)
   add_link_options(-Wl,--gc-sections -Wl,--as-needed)
 endif()
 
+# Debian's shared C++ library is older than the compiler's, and loading it would cost at every start.
+if(NOT EMSCRIPTEN AND NOT PRAVO_SANITIZE)
+  add_link_options(-static-libstdc++ -static-libgcc)
+endif()
+
 if(PRAVO_SANITIZE)
+  set(CMAKE_BUILD_RPATH "${PRAVO_GCC_FOLDER}")
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all)
   add_link_options(-fsanitize=address,undefined)
   # The assertions of libstdc++ find what AddressSanitizer cannot: an index past size() but within the capacity.

@@ -1,16 +1,19 @@
 # How unit tests are compiled. They take seconds to run and minutes to compile, so these settings favour the compiler.
 
-# Each of these defines a name that another test in its folder defines too, so it cannot join that folder's batch.
+# Each of these defines a name that another test of its batch defines too.
 set(PRAVO_UNBATCHED_TESTS
   frontend/hcl/json_test.cpp
   frontend/hcl/mutation_test.cpp
+  ir/value/convert_test.cpp
   ir/value/json_codec_test.cpp
   ir/value/number_test.cpp
+  runtime/backend/local/local_backend_test.cpp
+  runtime/exec/plan/staging/stages_test.cpp
   runtime/state/apply_moves_test.cpp)
 list(TRANSFORM PRAVO_UNBATCHED_TESTS PREPEND "${PROJECT_SOURCE_DIR}/")
 
 add_library(pravo_test_settings INTERFACE)
-target_compile_options(pravo_test_settings INTERFACE $<$<CONFIG:Release>:-O0>)
+target_compile_options(pravo_test_settings INTERFACE $<$<CONFIG:Release,Dev>:-O0>)
 # One function call for each assertion. An exception in an assertion then fails and ends its test case.
 target_compile_definitions(pravo_test_settings INTERFACE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
 target_link_libraries(pravo_test_settings INTERFACE pravo::doctest pravo::llvm pravo::fmt)

@@ -2,7 +2,8 @@
 """Runs the tests that have the label `soak`. Start it as `tools/dev soak`.
 
 A soak with the label `seeded` runs in short rounds, each with the next seed (tests/support/soak.py). The others are
-fixed. Without --minutes, every soak runs once.
+fixed. Without --minutes, every soak runs once. `tools/dev slice` adds the tests that only the tier `services` runs in
+full, and starts each in an order that the seed chooses, until its minutes are over.
 """
 import argparse
 import contextlib
@@ -10,6 +11,7 @@ import dataclasses
 import json
 import math
 import os
+import random
 import re
 import shlex
 import signal
@@ -23,6 +25,8 @@ SKIP_EXIT_CODE = 77
 SECONDS_TO_CLEAN_UP = 10
 # It needs a second build of pravoc, which alone would take most budgets.
 CROSS_BUILT = "package.arm64"
+# Installing Ceph would take most of a slice.
+NO_SLICE = CROSS_BUILT, "backends.contract_radosgw"
 
 
 @dataclasses.dataclass
@@ -39,6 +43,12 @@ class Soak:
     @property
     def is_seeded(self) -> bool:
         return "seeded" in self.properties["LABELS"]
+
+    def repetition(self) -> str:
+        """The command that repeats its failure."""
+        if "soak" not in self.properties["LABELS"]:
+            return f"tools/dev test --tier services {selecting([self])}"
+        return f"tools/dev soak {f'--seed {self.failed_seed} ' * self.is_seeded}{selecting([self])}"
 
 
 class Run:
@@ -95,17 +105,16 @@ class Run:
 
 
 def find_soaks(build: str, selection: list[str]) -> list[Soak]:
-    listing = subprocess.check_output(["ctest", "--test-dir", build, "--show-only=json-v1", "-L", "^soak$", *selection])
+    listing = subprocess.check_output(["ctest", "--test-dir", build, "--show-only=json-v1", *selection])
     soaks = [Soak(test["name"], test["command"], {entry["name"]: entry["value"] for entry in test["properties"]})
              for test in json.loads(listing)["tests"]]
     return sorted(soaks, key=lambda soak: soak.name)
 
 
-def seed_of_commit() -> int:
-    done = subprocess.run(["git", "rev-parse", "HEAD"], stdout=subprocess.PIPE, text=True)
-    if done.returncode:
-        sys.exit("there is no commit to derive a seed from: name one with --seed")
-    return int(done.stdout[:7], 16)
+def choose_for_slice(soaks: list[Soak], _runs: list[Run], _jobs: int, deadline: float) -> Soak | None:
+    """The next one whose budget fits the time that is left."""
+    left = deadline - time.monotonic()
+    return next((soak for soak in soaks if not soak.started and soak.properties.get("COST", 0) < left), None)
 
 
 def choose(soaks: list[Soak], runs: list[Run], jobs: int, deadline: float) -> Soak | None:
@@ -122,11 +131,12 @@ def choose(soaks: list[Soak], runs: list[Run], jobs: int, deadline: float) -> So
     return min(fitting, key=lambda soak: soak.seconds / soak.passed * soak.started) if fitting else None
 
 
-def run_soaks(soaks: list[Soak], first_seed: int, jobs: int, deadline: float) -> None:
+def run_soaks(soaks: list[Soak], first_seed: int, jobs: int, deadline: float, is_slice: bool) -> None:
     runs: list[Run] = []
+    next_soak = choose_for_slice if is_slice else choose
     try:
         while True:
-            while len(runs) < jobs and (soak := choose(soaks, runs, jobs, deadline)):
+            while len(runs) < jobs and (soak := next_soak(soaks, runs, jobs, deadline)):
                 runs.append(Run(soak, first_seed + soak.started))
                 soak.started += 1
             if not runs:
@@ -154,8 +164,7 @@ def report(soaks: list[Soak], first_seed: int) -> None:
         print(f"\n{len(left_out)} soaks got too little time. To run them: tools/dev soak {selecting(left_out)}")
     for soak in soaks:
         if soak.outcome == "FAILED":
-            seed = f"--seed {soak.failed_seed} " * soak.is_seeded
-            print(f"\n{soak.name} has failed. To repeat it: tools/dev soak {seed}{selecting([soak])}")
+            print(f"\n{soak.name} has failed. To repeat it: {soak.repetition()}")
 
 
 def main() -> int:
@@ -163,36 +172,40 @@ def main() -> int:
     parser.add_argument("--build", required=True, help=argparse.SUPPRESS)
     parser.add_argument("--jobs", type=int, required=True, help=argparse.SUPPRESS)
     parser.add_argument("--list", action="store_true", help=argparse.SUPPRESS)
+    parser.add_argument("--slice", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("--minutes", type=float, default=math.inf)
-    parser.add_argument("--seed", type=int, help="the first seed")
+    parser.add_argument("--seed", type=int, required=True, help="the first seed")
     for flag in "REL":
         parser.add_argument(f"-{flag}", metavar="REGEX", action="append", default=[], help="as in CTest")
     options = parser.parse_args()
-    if not options.minutes >= 0 or (options.seed or 0) < 0:
+    if not options.minutes >= 0 or options.seed < 0:
         parser.error("--minutes and --seed cannot be negative")
     selection = [word for flag in "REL" for regex in getattr(options, flag) for word in (f"-{flag}", regex)]
-    soaks = find_soaks(options.build, selection)
-    eligible = [soak for soak in soaks if soak.name != CROSS_BUILT or options.minutes == math.inf]
+    soaks = find_soaks(options.build, ["-L", "^(soak|services)$" if options.slice else "^soak$", *selection])
+    left_out = NO_SLICE if options.slice else () if options.minutes == math.inf else (CROSS_BUILT,)
+    eligible = [soak for soak in soaks if soak.name not in left_out]
     if not eligible:
         parser.error(f"{CROSS_BUILT} runs only without --minutes" if soaks else "no soak is selected")
     if options.list:
         print(*(soak.name for soak in eligible), sep="\n")
         return 0
 
-    seed = seed_of_commit() if options.seed is None else options.seed
+    seed = options.seed
     print(f"the first seed is {seed}", flush=True)
     # The fixed soaks take turns: the seed decides which one starts.
     fixed = [soak for soak in eligible if not soak.is_seeded]
     turn = seed % max(len(fixed), 1)
     ordered = [soak for soak in eligible if soak.is_seeded] + fixed[turn:] + fixed[:turn]
+    if options.slice:
+        random.Random(seed).shuffle(ordered)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         # Two jobs at least: one for each kind of soak.
-        run_soaks(ordered, seed, max(options.jobs, 2), time.monotonic() + 60 * options.minutes)
+        run_soaks(ordered, seed, max(options.jobs, 2), time.monotonic() + 60 * options.minutes, options.slice)
     except KeyboardInterrupt:
         return 130
     finally:
-        report(soaks, seed)
+        report([soak for soak in soaks if soak.outcome in ("passed", "skipped", "FAILED") or not options.slice], seed)
     return 1 if any(soak.outcome == "FAILED" for soak in soaks) else 0
 
 

@@ -6,8 +6,7 @@ import shlex
 import sys
 import unittest
 
-from harness import SOURCE
-from project_case import ProjectCase
+from harness import SOURCE, ProjectCase
 
 SCRIPT = """
 import os, signal, sys, soak
@@ -37,14 +36,21 @@ class Soaks(ProjectCase):
     def logged(self, name):
         return sorted(map(int, re.findall(rf"^{name} (\d+)$", self.read("log"), re.M)))
 
-    def test_without_minutes_each_runs_once_from_the_seed_of_the_commit(self):
+    def test_without_minutes_each_runs_once_from_the_seed(self):
         self.define({"a": "pass"}, {"x": "pass", "package.arm64": "pass"})
-        for command in ("init", "-c user.name=a -c user.email=a@example.com commit --allow-empty -m first"):
-            self.project.run(*command.split(), program="git")
-        seed = int(self.project.run("rev-parse", "HEAD", program="git").stdout[:7], 16)
-        self.assertIn(f"the first seed is {seed}\n", self.soak(""))
-        self.assertEqual(self.logged("a"), [10 * seed])
+        self.assertIn("the first seed is 5\n", self.soak("--seed 5"))
+        self.assertEqual(self.logged("a"), [50])
         self.assertEqual([len(self.logged(name)) for name in ("x", "package.arm64")], [1, 1])
+
+    def test_a_slice_takes_what_fits_its_time_in_the_order_of_the_seed(self):
+        self.define({"a": "pass"}, {"x": "pass", "y": "pass", "long": "pass", "package.arm64": "pass"})
+        self.write("CTestTestfile.cmake", self.read("CTestTestfile.cmake") + (
+            'set_tests_properties(long PROPERTIES COST 100)\n'
+            f'add_test(service "{sys.executable}" -c "assert False")\n'
+            'set_tests_properties(service PROPERTIES LABELS services TIMEOUT 600)\n'))
+        output = self.soak("--slice --minutes 1 --seed 5", code=1)
+        self.assertEqual([len(self.logged(name)) for name in ("a", "x", "y", "long", "package.arm64")], [1, 1, 1, 0, 0])
+        self.assertIn("To repeat it: tools/dev test --tier services -R '^(service)$'", output)
 
     def test_without_time_each_seeded_soak_still_runs(self):
         self.define(dict.fromkeys("abc", "pass"), {"x": "pass"})
