@@ -1,4 +1,5 @@
 """A moto_server: the services of AWS as a program, for tests and benchmarks that want real providers."""
+import atexit
 import os
 import pathlib
 import subprocess
@@ -12,29 +13,43 @@ CLIENTS = ["dynamodb", "ec2", "iam", "lambda", "logs", "rds", "route53", "s3", "
 SITE = pathlib.Path(__file__).with_name("moto_site")
 
 
+# moto takes seconds to start and to load a service, so a script keeps its servers for its next tests.
+idle = []
+
+
+def stop(process):
+    process.terminate()
+    process.wait()
+
+
 class Server:
-    """Runs while its `with` does."""
+    """Is empty when its `with` begins, and serves nobody else until that ends."""
 
     def __init__(self, port=None):
         self.port = port
 
     def __enter__(self):
-        port = self.port or reserved_port()
-        self.url = f"http://127.0.0.1:{port}"
-        self.process = subprocess.Popen([peers.program("moto_server"), "-p", str(port)], stdout=subprocess.DEVNULL,
-                                        stderr=subprocess.DEVNULL, env=os.environ | {"PYTHONPATH": str(SITE)})
+        if idle and not self.port:
+            self.process, self.url = idle.pop()
+        else:
+            port = self.port or reserved_port()
+            self.url = f"http://127.0.0.1:{port}"
+            self.process = subprocess.Popen([peers.program("moto_server"), "-p", str(port)], stdout=subprocess.DEVNULL,
+                                            stderr=subprocess.DEVNULL, env=os.environ | {"PYTHONPATH": str(SITE)})
+            atexit.register(stop, self.process)
         for _ in range(600):
             try:
                 self.reset()
                 return self
             except OSError:
                 time.sleep(0.1)
-        self.__exit__()
         raise RuntimeError("moto_server does not answer")
 
     def __exit__(self, *_):
-        self.process.terminate()
-        self.process.wait()
+        if self.port:
+            stop(self.process)
+        else:
+            idle.append((self.process, self.url))
 
     def reset(self):
         """Forgets all objects."""

@@ -1,7 +1,7 @@
 """A configuration for the test provider `depot` (runtime/testing/providers/providers.h)."""
 import json
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 RULES = """
 location "depot" {

@@ -37,6 +37,8 @@ def report_failures():
     for failure in failures:
         print("FAILED " + failure, flush=True)
     if failures:
+        atexit.unregister(report_failures)
+        atexit._run_exitfuncs()  # they stop servers
         os._exit(1)  # `sys.exit` has no effect in an exit handler
 
 

@@ -1,11 +1,12 @@
 """What every test script needs: a scratch project, a way to run programs in it, and expectations.
 
-A script either derives from `Case` and calls `unittest.main()`, or passes a function to `main` and calls `expect`.
+A new script derives from `ProjectCase` and calls `unittest.main()` (docs/internals/testing.md).
 """
 import json
 import os
 import pathlib
 import platform
+import re
 import shutil
 import subprocess
 import tempfile
@@ -15,8 +16,8 @@ import peers
 from expectations import expect, failures, main
 from provider_sources import declare_providers, source
 
-__all__ = ["PRAVOC", "SOURCE", "SYSTEM", "Case", "Project", "built", "expect", "expect_equal", "failures", "main",
-           "mirror_environment", "peers", "require"]
+__all__ = ["PRAVOC", "SOURCE", "SYSTEM", "Case", "Project", "ProjectCase", "block", "built", "expect", "expect_equal",
+           "failures", "main", "mirror_environment", "needs", "peers", "require"]
 
 SOURCE = peers.SOURCE
 SYSTEM = "linux_" + {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
@@ -57,7 +58,7 @@ def mirror_environment(base, plugins, *providers):
 
 
 class Project:
-    """A directory in which a test writes files and runs a program. Its cache is beside it."""
+    """A directory in which a test writes files and runs a program. By default, its cache is beside it."""
 
     def __init__(self, path, files=None, program=PRAVOC, environment=None):
         self.path, self.program = pathlib.Path(path), program
@@ -90,6 +91,15 @@ class Project:
         done.stdout, done.stderr = done.stdout.decode(), done.stderr.decode()
         require(f"{self.path.name}: {arguments} exits with {code}", code in (None, done.returncode), done)
         return done
+
+    def attempt(self, *arguments, **options):
+        """Like `run`, with any exit code."""
+        return self.run(*arguments, code=None, **options)
+
+    def start(self, *arguments, **variables):
+        """The program in the background, with pipes for its output."""
+        return subprocess.Popen([self.program, *arguments], cwd=self.path, env=self.environment | variables, text=True,
+                                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
 
     def says(self, command, *parts, **options):
         """Requires each of `parts` in the output, wherever its lines are wrapped, and returns that output."""
@@ -135,3 +145,85 @@ class Case(unittest.TestCase):
     def new_project(self, files=None, program=PRAVOC):
         environment = peers.environment(*self.providers) | {"HOME": str(self.home)}
         return Project(tempfile.mkdtemp(dir=self.home), files, program, environment)
+
+
+def block(header, *lines):
+    return header + " {\n" + "".join(f"  {line}\n" for line in lines if line) + "}\n"
+
+
+def needs(*names):
+    """Switches a test, or a class of tests, off in a tier that lacks one of these peers."""
+    return lambda test: test if all(map(peers.optional, names)) else None
+
+
+class ProjectCase(Case):
+    """A test in one scratch project, where Terraform and OpenTofu may take turns with pravoc.
+
+    The attributes of the project are those of the test; `pravoc` is its `run`. `init` asks no registry.
+    """
+    maxDiff = None
+    plugins = {}  # test providers for `init`: by name, the environment variable that has the program
+    # Plans and applies use the copies of `plugins` in pravoc_with_test_provider, which saves the start of each plugin.
+    # A test of a provider's crash, log or environment needs the plugin: see `use_plugins`. So does one with several
+    # roots, because these providers keep their objects in the working directory of their process.
+    in_process = False
+
+    @classmethod
+    def setUpClass(cls):
+        base = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        (base / "mirror").mkdir()
+        plugins = {name: built(variable) for name, variable in cls.plugins.items()}
+        cls.shared = {"PRAVO_CACHE_DIR": str(base / "cache")} | mirror_environment(base, plugins, *cls.providers)
+
+    def setUp(self):
+        super().setUp()
+        if self.in_process:
+            self.project.program = built("PRAVOC_WITH_TEST_PROVIDER")
+        self.environment = self.project.environment
+        self.environment |= self.shared | {"HOME": str(self.home)}
+
+    def __getattr__(self, name):
+        return getattr(object.__getattribute__(self, "project"), name)
+
+    def use_plugins(self):
+        """Overrides `in_process` for one test."""
+        self.project.program = PRAVOC
+
+    def fresh_directory(self):
+        self.project.path = pathlib.Path(tempfile.mkdtemp(dir=self.home))
+
+    def pravoc(self, *arguments, **options):
+        return self.project.run(*arguments, **options)
+
+    def tofu(self, *arguments, **options):
+        return self.project.run(*arguments, program=peers.program("tofu"), **options)
+
+    def terraform(self, *arguments, **options):
+        return self.project.run(*arguments, program=peers.program("terraform-1.15"), **options)
+
+    def out(self, *arguments, **options):
+        return self.pravoc(*arguments, **options).stdout
+
+    def apply(self, *arguments, **options):
+        return self.pravoc("apply", "-auto-approve", *arguments, **options)
+
+    def fails_with(self, text, *arguments, **options):
+        """Returns the standard error, which must have the text."""
+        errors = self.pravoc(*arguments, code=1, **options).stderr
+        self.assertIn(text, " ".join(errors.split()))
+        return errors
+
+    def refused(self, diagnostic, *arguments, **variables):
+        """The command fails with this error alone, and leaves the state as it is."""
+        before = self.state_text()
+        result = self.pravoc(*arguments, code=1, **variables)
+        self.assertEqual(set(re.findall(r"^error: .*\[([a-z-]+)\]$", result.stderr, re.M)), {diagnostic},
+                         result.stderr)
+        self.assertEqual(self.state_text(), before)
+        return result
+
+    def outputs(self):
+        return {name: output["value"] for name, output in self.state()["outputs"].items()}
+
+    def names(self):
+        return sorted(resource["name"] for resource in self.state()["resources"])

@@ -10,6 +10,9 @@ SOURCE = pathlib.Path(__file__).resolve().parents[2]
 DIRECTORY = pathlib.Path(os.environ.get("PEERS") or SOURCE / "build/peers")
 MIRROR = DIRECTORY / "mirror"
 
+# Whether recorded answers are compared with those of the installed peers, as before a release.
+ASKS_ORACLES = os.environ.get("PRAVO_ASK_ORACLES") == "1"
+
 # Each tier may use what those before it install. PRAVO_TIER names the last one that is installed.
 TIERS = ("core", "terraform", "services")
 # Every other program is in a Debian package of the core tier.
@@ -75,5 +78,8 @@ def environment(*providers):
             skip(f"the provider {name} is not installed (tools/dev peers)")
     prefixes = ("TF_", "AWS_", "VAULT_", "CONSUL_", "PG", "KUBE")
     kept = {k: v for k, v in os.environ.items() if not k.startswith(prefixes)}
+    # Reading the schema and the checksum of such a provider takes seconds, so the tests of a run share them.
+    if {"aws", "azurerm", "google"} & set(providers) and "PRAVO_BINARY_DIR" in kept:
+        kept["PRAVO_CACHE_DIR"] = kept["PRAVO_BINARY_DIR"] + "/provider-cache"
     return {**kept, "TF_CLI_CONFIG_FILE": str(DIRECTORY / "mirror.tfrc") if providers else os.devnull,
             "CHECKPOINT_DISABLE": "1", "AWS_EC2_METADATA_DISABLED": "true", "NO_COLOR": "1"}

@@ -4,10 +4,9 @@ import os
 import pathlib
 import platform
 import shutil
-import subprocess
 import time
 
-from expectations import PRAVOC, expect
+from harness import Project, expect
 from processes import processes_below
 
 PLUGIN = os.environ.get("FAKE_PLUGIN")
@@ -35,11 +34,11 @@ output "parent" {
 """
 
 
-class Place:
+class Place(Project):
     """A directory with a configuration, the installed provider and its cloud. `versions` can be had, the newest is installed."""
 
     def __init__(self, base, name, versions=("1.0.0",), configuration=CONFIGURATION):
-        self.path = pathlib.Path(base, name)
+        super().__init__(pathlib.Path(base, name))
         mirror = self.path / "mirror"
         for version in versions:
             self.release(version)
@@ -65,14 +64,10 @@ class Place:
             file.write(version.encode())
 
     def start(self, *arguments, fault="", **variables):
-        return subprocess.Popen([PRAVOC, *arguments], cwd=self.path, text=True, stdin=subprocess.DEVNULL,
-                                stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                                env=self.environment | {"FAKE_FAULT": fault} | variables)
+        return super().start(*arguments, **{"FAKE_FAULT": fault} | variables)
 
     def run(self, *arguments, fault="", **variables):
-        process = self.start(*arguments, fault=fault, **variables)
-        out, err = process.communicate(timeout=300)
-        return subprocess.CompletedProcess(arguments, process.returncode, out, err)
+        return super().run(*arguments, **{"code": None, "FAKE_FAULT": fault} | variables)
 
     def plugins(self):
         """Processes of this place's provider."""

@@ -9,7 +9,7 @@ import peers
 
 
 class Recording:
-    """With the peer, its answers must equal the recorded ones. PRAVOC_UPDATE=1 records them."""
+    """PRAVOC_UPDATE=1 records the answers. With PRAVO_ASK_ORACLES=1 the peer's answers must equal the recorded ones."""
 
     def __init__(self, file, peer):
         self.file, self.program = pathlib.Path(file), peers.optional(peer)
@@ -29,6 +29,7 @@ class Recording:
             self.file.write_text("{\n" + ",\n".join(sorted(rows)) + "\n}\n")
         elif recorded is None or recorded[0] != digest:
             raise AssertionError(f"{self.file.name} has no answer for this version of {name}: set PRAVOC_UPDATE=1")
-        elif self.program and not agree(live := json.loads(json.dumps(ask(self.program))), recorded[1]):
-            raise AssertionError(f"{name}: the peer answers\n{live}\nbut {self.file.name} has\n{recorded[1]}")
+        elif self.program and peers.ASKS_ORACLES:
+            if not agree(live := json.loads(json.dumps(ask(self.program))), recorded[1]):
+                raise AssertionError(f"{name}: the peer answers\n{live}\nbut {self.file.name} has\n{recorded[1]}")
         return recorded[1]

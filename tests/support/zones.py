@@ -5,8 +5,7 @@ An object of `depot` is the file depot/ZONE/TYPE/NAME, so the files show which p
 import json
 import tempfile
 
-from harness import PRAVOC, Project
-from project_case import ProjectCase, block
+from harness import PRAVOC, Project, ProjectCase, block
 
 CHILD = """
 terraform {

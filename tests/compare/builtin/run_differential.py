@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 160
 """The built-in providers against the released ones. pravoc drives both, so only the provider differs.
 
 Objects are created by each provider and planned by both: with each argument changed from each value in arguments.py to

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core services
-# ctest-cost: 100
 # ctest-timeout: 1200
 """How long tokens and secrets are open, in pravoc's runs and in Terraform's, for the same configurations: never more opens, and
 never longer than the operations that need them. Both programs say what they begin and when.

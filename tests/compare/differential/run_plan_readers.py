@@ -4,7 +4,6 @@ terraform-unidiff checks a plan against a schema and shows each change as a patc
 in a page. They come from the npm registry, once, into the build directory.
 """
 # ctest-labels: services
-# ctest-cost: 50
 # ctest-timeout: 1200
 import json
 import os

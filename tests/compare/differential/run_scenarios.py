@@ -5,7 +5,6 @@
     run_scenarios.py --record [NAME...]    has Terraform answer, and writes its answers into the scenarios
 """
 # ctest-labels: golden core
-# ctest-cost: 500
 # ctest-timeout: 3000
 import argparse
 import collections

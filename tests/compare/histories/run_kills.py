@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
 # ctest-labels: core services
-# ctest-cost: 15
 """Random histories with killed applies lose, duplicate and destroy nothing without a warning."""
 import histories
 import killed_histories
-from sampling import sample_size
+from sampling import sample_options
 
 if __name__ == "__main__":
-    raise SystemExit(histories.main(count=sample_size(40), history_type=killed_histories.History))
+    raise SystemExit(histories.main(**sample_options(40), history_type=killed_histories.History))

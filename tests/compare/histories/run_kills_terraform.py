@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 20
 """Random histories in which Terraform runs between a killed apply and its recovery."""
 import histories
 import killed_histories

@@ -3,7 +3,7 @@
 """40 random histories with `destroy = false` and imports in modules."""
 import histories
 import retained_histories
-from sampling import sample_size
+from sampling import sample_options
 
 if __name__ == "__main__":
-    raise SystemExit(histories.main(count=sample_size(40), history_type=retained_histories.History))
+    raise SystemExit(histories.main(**sample_options(40), history_type=retained_histories.History))

@@ -3,7 +3,7 @@
 """Random histories of specifications hold the invariants."""
 import cue_histories
 import histories
-from sampling import sample_size
+from sampling import sample_options
 
 if __name__ == "__main__":
-    raise SystemExit(histories.main(count=sample_size(25), history_type=cue_histories.History))
+    raise SystemExit(histories.main(**sample_options(25), history_type=cue_histories.History))

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 35
 """pravoc and Terraform take turns on the state of random histories, and plan the same actions."""
 import histories
 import shaped_histories

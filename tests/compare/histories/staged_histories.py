@@ -11,8 +11,7 @@ import subprocess
 import tempfile
 
 import peers
-from harness import Project, require
-from project_case import block
+from harness import Project, block, require
 
 SPECIFICATION = """package estate
 import ("list", "pravo.dev/providers/terraform.io/builtin/terraform")

@@ -1,5 +1,4 @@
 #!/usr/bin/env bash
 # ctest-labels: services
-# ctest-cost: 60
 # Debian's Python has the gRPC module; the first one on PATH may not.
 exec /usr/bin/python3 -B "$(dirname "$0")/generated.py" "$@"

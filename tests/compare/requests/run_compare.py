@@ -6,8 +6,7 @@ import os
 import unittest
 
 import aws_server
-from harness import PRAVOC, SOURCE, peers
-from project_case import ProjectCase, needs
+from harness import PRAVOC, SOURCE, ProjectCase, needs, peers
 
 CHOICES = """
 variable "names" {

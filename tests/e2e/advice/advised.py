@@ -1,5 +1,5 @@
 """A project with objects of the provider `depot`, in which tests follow advice."""
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def moved(source, destination, keyword="moved"):

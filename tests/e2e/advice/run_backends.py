@@ -8,7 +8,7 @@ from advised import Advised, local_backend
 from depot import item
 from dialogue import converse
 from fixture_http import Fixture
-from project_case import block
+from harness import block
 
 A, B = "depot_item.a", "depot_item.b"
 

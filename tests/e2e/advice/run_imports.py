@@ -6,7 +6,7 @@ import unittest
 from advice import follow, last_quoted, offered
 from advised import Advised, field, moved, specification, table
 from depot import RULES, item
-from project_case import block
+from harness import block
 from zones import CHILD, call, lifecycle
 
 A = "depot_item.a"
@@ -74,7 +74,8 @@ class Configurations(Advised):
         self.deploy({"depot/main/blob/x": "", "main.tf": item("a", "x")})
         new = item("a", "x", kind="blob")
         said = self.plan(new + moved(A, "depot_blob.a"), code=1)
-        body = last_quoted(offered(said, "from the state with a `removed` block that has `lifecycle { destroy = false }`"))
+        offer = offered(said, "from the state with a `removed` block that has `lifecycle { destroy = false }`")
+        body = last_quoted(offer)
         self.write(new + block("removed", f"from = {A}", " ".join(body.split())) + importing("depot_blob.a"))
         self.apply()
         self.assert_kept("x", "x")

@@ -7,7 +7,7 @@ import unittest
 from advice import offered
 from advised import Advised, field, specification
 from depot import item
-from project_case import block
+from harness import block
 
 
 def secret(label, *lines):

@@ -7,7 +7,7 @@ import unittest
 from advice import follow, last_quoted, offered, shell
 from advised import Advised, field, moved, specification, table
 from depot import RULES, item
-from project_case import block
+from harness import block
 from zones import CHILD, call, in_each, lifecycle, zones
 
 A, B, C = "depot_item.a", "depot_item.b", "depot_item.c"

@@ -12,7 +12,7 @@ import unittest
 from advice import follow, last_quoted, offered, shell
 from advised import Advised, field, local_backend, specification
 from depot import item
-from project_case import block
+from harness import block
 
 A = "depot_item.a"
 STATE = "terraform.tfstate"

@@ -3,7 +3,7 @@
 import unittest
 
 from advice import follow, last_quoted, offered
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def root(name, state):

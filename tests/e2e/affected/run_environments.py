@@ -11,8 +11,8 @@ from estates import CUE_MODULE, EMPTY, EstateCase, backend, call, output, reader
 import fixture_http
 import peers
 from advice import follow
+from harness import block, needs
 from lsp_client import Client
-from project_case import block, needs
 from sampling import few_in_core
 
 BOTH = 'environments = ["dev", "prod"]'

@@ -3,7 +3,7 @@
 import unittest
 
 from estates import EstateCase, output, s3, s3_reader
-from project_case import block
+from harness import block
 
 
 class Groups(EstateCase):

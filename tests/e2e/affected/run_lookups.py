@@ -2,7 +2,7 @@
 """The links that `affected` infers from the names that data sources look up, and those that `reads` declares."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 ROLE = block('resource "aws_iam_role" "a"', 'name = "deploy"')
 READER = block('data "aws_iam_role" "a"', 'name = "deploy"')

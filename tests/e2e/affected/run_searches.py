@@ -9,8 +9,8 @@ import unittest
 from estates import EMPTY, EstateCase, backend
 
 import peers
+from harness import block
 from lsp_client import Client
-from project_case import block
 from sampling import few_in_core
 
 

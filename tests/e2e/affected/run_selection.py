@@ -7,7 +7,7 @@ import unittest
 from estates import EMPTY, EstateCase, backend, output, reader
 
 from advice import follow
-from project_case import block
+from harness import block
 
 MODULE = 'variable "env" {}\n' + EMPTY + output('"${var.env} in ${terraform.workspace}"')
 NOT_SELECTED = "[environment-not-selected]"

@@ -6,7 +6,7 @@ import unittest
 from estates import CUE_MODULE, EMPTY, EstateCase, backend, reader, specification
 
 import fixture_http
-from project_case import block
+from harness import block
 
 REPLACE = "plan -strict -replace=terraform_data.a"
 SHARED = backend("local", 'path = "../states/one"', 'workspace_dir = "../states"')

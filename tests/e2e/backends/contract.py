@@ -10,7 +10,7 @@ import zipfile
 import contract_repository
 import peers
 from fixtures import GATE, holds_state, instances, mentions, wait_until
-from project_case import needs
+from harness import needs
 from proxy import Fault
 from waiting import threads
 

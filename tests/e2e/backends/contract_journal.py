@@ -3,7 +3,7 @@ import json
 
 from contract import Contract, is_write
 from fixtures import GATE, holds_state, mentions, wait_until
-from project_case import needs
+from harness import needs
 from proxy import Fault
 from working_directory import encryption
 

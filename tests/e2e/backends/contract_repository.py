@@ -4,8 +4,7 @@ import re
 import shutil
 
 from fixtures import BackendCase
-from harness import Project, peers
-from project_case import block
+from harness import Project, block, peers
 
 APPLY = "apply -strict -auto-approve"
 LOCK_ID = r"(?s)held by .*?,\s+id\s+(\S+)"

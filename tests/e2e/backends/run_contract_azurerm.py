@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 35
 """The contract of remote backends, on `azurerm`."""
 import unittest
 

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 45
 """The contract of remote backends, on `s3` with locks in DynamoDB."""
 import unittest
 

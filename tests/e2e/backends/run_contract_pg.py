@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 40
 """The contract of remote backends, on `pg`."""
 import unittest
 

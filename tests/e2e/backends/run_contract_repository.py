@@ -13,7 +13,7 @@ import fixture_consul
 import mock_hosted
 import peers
 from contract_repository import APPLY, BOTH, module
-from project_case import Case, block
+from harness import Case, block
 
 
 class Local(contract_repository.RepositoryContract):

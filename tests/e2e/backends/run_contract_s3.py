@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform services
-# ctest-cost: 45
 """The contract of remote backends, on `s3`."""
 import unittest
 

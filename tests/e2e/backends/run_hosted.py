@@ -6,9 +6,8 @@ import json
 from advice import follow
 from cloud_project import APPLY, CloudTest, lose_reply, main
 from guarded_project import GuardedProject
-from harness import peers
+from harness import block, needs, peers
 from mock_hosted import HOST, TOKEN, Fixture, refusal, reply, variable
-from project_case import block, needs
 from working_directory import encryption
 
 MODULE = """

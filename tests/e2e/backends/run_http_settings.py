@@ -10,7 +10,7 @@ import unittest
 import fixture_http
 import fixtures
 import peers
-from project_case import needs
+from harness import needs
 from settings_case import TOFU, SettingsCase
 
 NO_LOCK = {"lock_address": None, "unlock_address": None}

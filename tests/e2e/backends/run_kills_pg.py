@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 35
 """10 killed applies on `pg` lose no object."""
 import unittest
 

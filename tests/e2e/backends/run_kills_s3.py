@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 40
 """10 killed applies on `s3` lose no object."""
 import unittest
 

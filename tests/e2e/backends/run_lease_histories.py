@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 70
 """No two runs overlap under a lock, and none destroys the object of a live one."""
 import unittest
 

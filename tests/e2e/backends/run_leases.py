@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-cost: 35
 """What a lease lets the next run do, and what it does not."""
 import json
 import signal

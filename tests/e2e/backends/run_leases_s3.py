@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 25
 """Leases on `s3`, whose locks differ between teams and whose stores may ignore conditions."""
 import itertools
 import os

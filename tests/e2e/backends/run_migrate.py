@@ -6,7 +6,7 @@ import json
 import fixture_http
 import fixture_s3
 import peers
-from project_case import needs
+from harness import needs
 from working_directory import WorkingDirectory, block, encryption, main
 
 HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture() if peers.enabled("terraform") else None

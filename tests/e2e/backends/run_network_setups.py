@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
-# ctest-cost: 60
 """One table of proxy, certificate and credential set-ups, in which pravoc and Terraform each run `init`."""
 import dataclasses
 import hashlib

@@ -6,7 +6,7 @@ import json
 import fixture_http
 import fixture_s3
 import peers
-from project_case import needs
+from harness import needs
 from working_directory import SPECIFICATION, WorkingDirectory, block, main
 
 HTTP = fixture_http.Fixture()

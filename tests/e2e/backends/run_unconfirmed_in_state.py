@@ -5,7 +5,7 @@ import unittest
 import fixture_http
 from depot import Depot, item
 from fixtures import backend_block
-from project_case import block
+from harness import block
 
 SPECIFICATION = """package site
 import "pravo.dev/providers/acme/depot"

@@ -2,7 +2,7 @@
 """Settings of later releases that pravoc lacks are refused by name, before any request."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 class UnsupportedSettings(ProjectCase):

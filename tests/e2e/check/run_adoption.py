@@ -4,8 +4,8 @@ import json
 import subprocess
 import unittest
 
+from harness import ProjectCase, block
 from lint_repository import LEAK, call
-from project_case import ProjectCase, block
 
 USE = ("check", "-baseline=known.json", "./...")
 UPDATE = ("check", "-baseline=known.json", "-update-baseline", "./...")

@@ -6,8 +6,8 @@ import re
 import unittest
 
 import peers
+from harness import ProjectCase, block, needs
 from lsp_client import Client
-from project_case import ProjectCase, block, needs
 
 IDS = {"disallowed-value": "mistake", "possibly-disallowed-value": "note"}
 INDEXED = re.search(r'"aws", "([\d.]+)"', (peers.SOURCE / "ir/schema/index/aws.def").read_text())[1]

@@ -5,8 +5,8 @@ import unittest
 
 import jsonschema
 import peers
+from harness import ProjectCase, block
 from lint_repository import GIVEN_PASSWORD, LEAK, call, variables
-from project_case import ProjectCase, block
 
 SCHEMA = json.loads((peers.SOURCE / "docs/reference/check.schema.json").read_text())
 FILES = {

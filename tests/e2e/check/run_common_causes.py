@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 ACCESS = 'variable "teams" {}\nvariable "groups" {}\n' + "".join(
     block(f'resource "terraform_data" "{name}"', "for_each = toset(var.teams)", "input = var.groups[each.key]")

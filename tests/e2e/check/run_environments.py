@@ -6,7 +6,7 @@ import json
 import unittest
 
 import peers
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs
 
 DISABLED = """variable "on" { type = bool }
 resource "terraform_data" "a" { count = var.on ? 1 : 0 }

@@ -9,8 +9,7 @@ import json
 import random
 import sys
 
-from harness import Project, expect, main, peers
-from project_case import block
+from harness import Project, block, expect, main, peers
 from valued_expressions import REPEATS, VALUES, fill
 
 SEED = int(sys.argv[1]) if len(sys.argv) > 1 else 1

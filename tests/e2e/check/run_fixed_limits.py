@@ -5,7 +5,7 @@ import re
 import unittest
 
 import peers
-from project_case import ProjectCase
+from harness import ProjectCase
 
 POLICY = {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}]}
 

@@ -3,8 +3,8 @@
 import unittest
 from xml.etree import ElementTree
 
+from harness import ProjectCase, block
 from lint_repository import GIVEN_PASSWORD, call, variables
-from project_case import ProjectCase, block
 
 CLASSES = ["error", "failure", "mistake", "secret", "advice", "unchecked"]
 REMOTE = block('module "label"', 'source = "git::https://example.com/label.git"')

@@ -4,7 +4,7 @@ import json
 import random
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 BACKEND = block("terraform", 'backend "s3" {}')
 QUEUE = """variable "stage" {}

@@ -2,8 +2,8 @@
 """Values and declarations that have no effect, although nothing fails."""
 import unittest
 
+from harness import ProjectCase, block
 from lint_repository import call
-from project_case import ProjectCase, block
 
 SALT = block('variable "session_salt"', 'default = "unset"') + block('output "o"', "value = var.session_salt")
 

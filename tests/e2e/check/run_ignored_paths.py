@@ -5,7 +5,7 @@ import itertools
 import json
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 RESOURCES = {
     'tls_cert_request|private_key_pem = "x"': ["subject", "dns_names", "private_key_pem", "missing"],

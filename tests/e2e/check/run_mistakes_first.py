@@ -3,7 +3,7 @@
 import re
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def parameter(value):

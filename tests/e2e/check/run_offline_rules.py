@@ -4,8 +4,8 @@ import ipaddress
 import random
 import unittest
 
+from harness import ProjectCase, block
 from lsp_client import Client
-from project_case import ProjectCase, block
 
 VPCS = block('resource "aws_vpc" "v"', "count = 2", 'cidr_block = "10.0.0.0/16"')
 BUCKET = 'resource "aws_s3_bucket" "b" {}\n'

@@ -3,9 +3,9 @@
 import re
 import unittest
 
+from harness import ProjectCase, block
 from lint_repository import call
 from lsp_client import Client
-from project_case import ProjectCase, block
 
 # Only a root may not have this output.
 SHOWN = block('variable "a"', "sensitive = true", "default = 1") + block('output "o"', "value = var.a")

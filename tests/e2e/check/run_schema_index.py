@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # ctest-labels: services
 # ctest-timeout: 3000
-# ctest-cost: 900
 """The committed schema index is what its script generates from the released providers that the peers include."""
 import subprocess
 import sys

@@ -7,7 +7,7 @@ import unittest
 from xml.etree import ElementTree
 
 from advice import follow, offered, shell
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 COMMANDS = ("check", "validate", "fmt", "test", "init", "plan", "drift", "audit")  # run_compare.py has `compare`
 ROOT = block('resource "terraform_data" "a"', "input = basename(path.cwd)")

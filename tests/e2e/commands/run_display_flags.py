@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 SECRETS = """
 variable "secret" {

@@ -4,8 +4,7 @@
 import random
 import unittest
 
-from harness import peers
-from project_case import ProjectCase, needs
+from harness import ProjectCase, needs, peers
 
 CONFIGURATION = 'resource "terraform_data" "a" {}\nresource "terraform_data" "b" {}\n'
 WORDS = ["-kQ7bw", "--Q7bw", "-_Q7bw", "-7Qbw", "-k", "-hQ7bw", "-tQ7bw", "-kQ7bw==", "-k=", "---", "-a b", "plan"]

@@ -5,8 +5,7 @@ import re
 import unittest
 
 from advice import follow
-from harness import PRAVOC, peers
-from project_case import ProjectCase, block
+from harness import PRAVOC, ProjectCase, block, peers
 
 HEADER = '''package e
 import (

@@ -4,8 +4,7 @@
 import json
 import unittest
 
-from harness import peers
-from project_case import ProjectCase, needs
+from harness import ProjectCase, needs, peers
 
 PLANNED = """
 variable "size" { default = 2 }

@@ -3,7 +3,7 @@
 import shlex
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 WEB = block('resource "terraform_data" "web"', 'for_each = toset(["blue", "a b"])')
 SPECIFICATION = """package p

@@ -5,8 +5,7 @@ import re
 import subprocess
 import unittest
 
-from harness import peers
-from project_case import ProjectCase
+from harness import ProjectCase, peers
 
 LEFT_OUT = {"login", "logout", "stacks"}
 

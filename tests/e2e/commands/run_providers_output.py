@@ -5,8 +5,7 @@ import json
 import shlex
 import unittest
 
-from harness import SYSTEM, built, peers
-from project_case import ProjectCase
+from harness import SYSTEM, ProjectCase, built, peers
 
 CONFIGURATION = """
 variable "password" { sensitive = true }

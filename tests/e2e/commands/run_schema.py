@@ -6,7 +6,7 @@ import random
 import re
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 SOURCES = {"main.tf": 'resource "aws_vpc" "a" { mistake = var.missing }\n',
            "main.cue": 'package e\nimport "pravo.dev/providers/hashicorp/aws"\n$aws: aws.#Provider\n'}

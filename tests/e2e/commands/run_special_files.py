@@ -5,7 +5,6 @@ failure."""
 # ctest-timeout: 300
 import functools
 import json
-import os
 import pathlib
 import resource
 import signal
@@ -13,6 +12,7 @@ import subprocess
 import sys
 
 from expectations import ONE_RESOURCE, PRAVOC, expect, failures, main
+from harness import Project
 from waiting import wait_until_blocked
 
 MAX_BYTES = 4 << 30  # of addresses; what is used is less
@@ -31,17 +31,17 @@ def is_sanitized():
         resource.RLIMIT_AS, (MAX_BYTES, MAX_BYTES))).returncode != 0
 
 
-class Directory:
+class Directory(Project):
+    """Its runs have little memory, so that reading an endless file fails."""
+
     def __init__(self, root, name):
-        self.path = pathlib.Path(root, name)
-        self.path.mkdir()
-        (self.path / "main.tf").write_text(ONE_RESOURCE)
+        super().__init__(pathlib.Path(root, name), {"main.tf": ONE_RESOURCE})
 
     def run(self, *arguments, stdin=subprocess.DEVNULL):
         is_sanitized()  # known before the child asks
         try:
             return subprocess.run([PRAVOC, *arguments], capture_output=True, text=True, cwd=self.path, timeout=60,
-                                  stdin=stdin, preexec_fn=limit_memory, env={**os.environ, "TF_WORKSPACE": ""})
+                                  stdin=stdin, preexec_fn=limit_memory, env=self.environment)
         except subprocess.TimeoutExpired:
             return subprocess.CompletedProcess(arguments, -signal.SIGALRM, "", "did not end")
 
@@ -49,7 +49,7 @@ class Directory:
         """The command with `pravoc` in it, by a shell."""
         return subprocess.run(["sh", "-c", command.replace("pravoc", '"$0"'), PRAVOC], cwd=self.path,
                               capture_output=True, text=True, timeout=60, stdin=subprocess.DEVNULL,
-                              env={**os.environ, "TF_WORKSPACE": ""})
+                              env=self.environment)
 
 
 def files_without_end(root):

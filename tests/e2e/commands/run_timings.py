@@ -5,7 +5,7 @@ import json
 import re
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def sleeper(name, seconds, *lines):

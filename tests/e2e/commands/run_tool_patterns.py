@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 CONFIGURATION = """
 variable "size" { default = 1 }

@@ -10,8 +10,7 @@ import unittest
 
 import fixture_http
 from depot import item
-from harness import peers
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs, peers
 
 RULE = "\n─────"
 

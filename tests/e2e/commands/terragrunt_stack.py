@@ -2,8 +2,7 @@
 import json
 
 import fixture_s3
-from harness import peers
-from project_case import ProjectCase
+from harness import ProjectCase, peers
 
 DEPENDENCIES = {
     "network": [], "keys": [], "dns": ["network"], "database": ["network", "keys"], "queue": ["keys"],

@@ -3,7 +3,7 @@
 import subprocess
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 SECRET = "marmot-glacier-quilt"
 HEAD = ('package estate\nimport ("pravo.dev/pravo", "pravo.dev/providers/terraform.io/builtin/terraform")\n'

@@ -6,8 +6,7 @@ import shutil
 import unittest
 
 import pages
-from harness import PRAVOC, SOURCE
-from project_case import ProjectCase, needs
+from harness import PRAVOC, SOURCE, ProjectCase, needs
 
 
 class Demo(ProjectCase):

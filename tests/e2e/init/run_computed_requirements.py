@@ -2,7 +2,7 @@
 """Variables and local values in `required_providers`."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def requires(arguments):

@@ -2,7 +2,7 @@
 """An error in a test file stops `test`, but not `init`."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 class FaultyTestFiles(ProjectCase):

@@ -2,7 +2,6 @@
 """`init` gets providers from registries, mirrors and caches on loopback, and leaves what Terraform leaves; whatever goes
 wrong is told at the place that needs the provider, and nothing half-installed stays."""
 # ctest-labels: core terraform
-# ctest-cost: 40
 # ctest-timeout: 1800
 import hashlib
 import json

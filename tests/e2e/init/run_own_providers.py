@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
-# ctest-cost: 55
 # ctest-timeout: 900
 """The providers of runtime/builtin. Terraform installs `pravoc-provider` from a mirror and drives it over protocol 6; pravoc
 has the same providers in its own process. Each case goes through its steps in both, and has to leave the same states, but for

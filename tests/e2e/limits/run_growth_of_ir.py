@@ -6,7 +6,7 @@ text, and not sixteen times. In each shape, many values share something that gro
 import re
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 SMALL, LARGE = 60, 240
 MAX_RATIO = 6

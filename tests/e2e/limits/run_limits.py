@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: limits terraform
-# ctest-cost: 90
 """What would take all memory or all day ends with a clear error, soon and within one and a half gigabytes: docs/reference/limits.md.
 
 Expressions go through `pravoc eval -lines`, configurations through check, plan and apply. Time is what the processor

@@ -5,7 +5,7 @@ import json
 import re
 import unittest
 
-from project_case import block
+from harness import block
 from sample_workspace import WorkspaceTest
 from specifications import complete
 

@@ -10,9 +10,8 @@ import random
 import re
 import sys
 
-from harness import Project, expect, expect_equal, main, peers
+from harness import Project, block, expect, expect_equal, main, peers
 from lsp_client import Client
-from project_case import block
 from sampling import few_in_core, is_representative
 from valued_expressions import VALUES, fill
 

@@ -5,7 +5,7 @@ import subprocess
 import sys
 
 SOURCE = pathlib.Path(__file__).resolve().parents[3]
-BUILD = pathlib.Path(os.environ.get("PRAVO_BINARY_DIR", SOURCE / "build/release"))
+BUILD = pathlib.Path(os.environ.get("PRAVO_BINARY_DIR", SOURCE / "build/dev"))
 
 
 def output(*command, **options):

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 100
 """The OCI image loads in both of its formats, and its user can work in it."""
 import json
 import os

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: aws terraform
-# ctest-cost: 150
 # ctest-timeout: 1200
 """The example pipeline under `act`, on moto: seven levels of roots with partial s3 backends, in two environments."""
 import json
@@ -10,8 +9,7 @@ import unittest
 import boto3
 
 import aws_server
-from harness import PRAVOC, SOURCE, Case, peers
-from project_case import block
+from harness import PRAVOC, SOURCE, Case, block, peers
 
 ENVIRONMENTS = ("dev", "prod")
 LEVELS = ("vpc", "db", "app", "l4", "l5", "l6", "l7")
@@ -102,8 +100,8 @@ class Pipeline(Case):
         done = self.project.run(
             event, "-P", "ubuntu-latest=-self-hosted", "--no-cache-server", "--container-daemon-socket=-",
             "--artifact-server-addr=127.0.0.1", f"--local-repository={action}={self.tools.path}/setup",
-            *[f"--local-repository=actions/{name}-artifact@v4={self.tools.path}/{name}"
-              for name in ("upload", "download")],
+            *[f"--local-repository=actions/{name}-artifact@{version}={self.tools.path}/{name}"
+              for name, version in (("upload", "v7"), ("download", "v8"))],
             *[f"--eventpath={self.tools.path}/event.json"] * (event in ("pull_request", "workflow_dispatch")),
             *["--workflows=.github/workflows/deploy.yml"] * (event == "workflow_dispatch"),
             # `act` would take a tag of the commit for the branch.

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 60
 """install.sh, and the guide's jobs with the set-up action under `act`, against release files on loopback."""
 import functools
 import hashlib
@@ -26,7 +25,7 @@ COMPLETIONS = ("bash-completion/completions/pravoc", "zsh/site-functions/_pravoc
                "fish/vendor_completions.d/pravoc.fish")
 # Other people's actions need the network: a command stands for each.
 STAND_INS = {"github/codeql-action/upload-sarif@v4": "grep -q '\"2.1.0\"' pravoc.sarif && echo uploaded-log",
-             "hashicorp/setup-terraform@v3": f'echo "{peers.DIRECTORY}/terraform/bin" >>"$GITHUB_PATH"'}
+             "hashicorp/setup-terraform@v4": f'echo "{peers.DIRECTORY}/terraform/bin" >>"$GITHUB_PATH"'}
 
 
 def workflows():

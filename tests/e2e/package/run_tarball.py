@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 100
 """The tarball works in root directories with BusyBox and no glibc, an older one, and the one that it was built with."""
 import contextlib
 import hashlib

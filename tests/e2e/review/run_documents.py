@@ -2,8 +2,8 @@
 """What a review shows of a document around a declared secret, and of instance keys; the text of a destroy."""
 import unittest
 
+from harness import ProjectCase, block
 from plans import data
-from project_case import ProjectCase, block
 
 VARIABLES = 'variable "word" { sensitive = true }\nvariable "host" { default = "staging.internal" }\n'
 DOCUMENT = "jsonencode({ host = var.host, login = var.word })"

@@ -13,10 +13,9 @@ import string
 import tempfile
 import unittest
 
-from harness import Project
+from harness import Project, block
 from lsp_client import Client
-from project_case import block
-from sampling import sample_size
+from sampling import sample
 
 TRANSFORMS = ("%s", "%s", "upper(%s)", "base64encode(%s)", 'try(lookup({ k = %s }, "k"), "")', "[for x in [%s] : x][0]")
 # Terraform hides the first group as a whole if SECRET is declared sensitive.
@@ -151,7 +150,7 @@ def histories():
     def run(seed):
         with tempfile.TemporaryDirectory() as directory:
             return History(seed, directory)
-    return [run(seed) for seed in range(sample_size(500))]
+    return [run(seed) for seed in sample(500)]
 
 
 class Histories(unittest.TestCase):

@@ -3,8 +3,8 @@
 import json
 import unittest
 
+from harness import ProjectCase, block
 from plans import data
-from project_case import ProjectCase, block
 
 SECRET = "mormat glacier"
 PASSWORD = 'variable "db_password" {}\n'

@@ -2,8 +2,8 @@
 """The text of a run hides what a comment hides: secrets that have lost their marks, and likely ones."""
 import unittest
 
+from harness import ProjectCase, block
 from plans import data
-from project_case import ProjectCase, block
 
 SECRET = "mormat-glacier"
 

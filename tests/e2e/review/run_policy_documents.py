@@ -4,7 +4,7 @@
 import unittest
 
 import aws_server
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 DOCUMENT = block('data "aws_iam_policy_document" "trust"', block(
     "statement", 'actions = ["sts:AssumeRole"]', block("principals", 'type = "AWS"', 'identifiers = ["*"]'),

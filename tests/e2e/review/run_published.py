@@ -5,8 +5,8 @@ import json
 import re
 import unittest
 
+from harness import ProjectCase, block
 from plans import data
-from project_case import ProjectCase, block
 
 SECRET = "marmot-glacier-quilt"
 PASSWORD = 'variable "db_password" {}\n'

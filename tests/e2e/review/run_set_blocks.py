@@ -5,7 +5,7 @@ import json
 import unittest
 
 import aws_server
-from project_case import ProjectCase
+from harness import ProjectCase
 
 PROVIDER = {"region": "eu-west-1", "access_key": "x", "secret_key": "x"}
 

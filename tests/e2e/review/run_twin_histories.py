@@ -13,10 +13,9 @@ import string
 import tempfile
 import unittest
 
-from harness import Project
+from harness import Project, block
 from lsp_client import Client
-from project_case import block
-from sampling import sample_size
+from sampling import sample
 
 VOLATILE = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\d{4}-\d\d-\d\dT[\d:]+Z|sha256-[\w+/=]+|"
                       r"\[txn [\w-]+|random +=.*|after \w+|in [\d.]+ m?s")
@@ -138,7 +137,7 @@ def history(language, seed, twin):
 
 @functools.cache
 def twins(language):
-    return [[history(language, seed, twin) for twin in "ab"] for seed in range(sample_size(100))]
+    return [[history(language, seed, twin) for twin in "ab"] for seed in sample(100)]
 
 
 class Twins:

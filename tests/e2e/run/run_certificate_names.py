@@ -4,7 +4,7 @@
 import subprocess
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 CERTIFICATE = """
 resource "tls_private_key" "k" { algorithm = "ED25519" }

@@ -3,7 +3,7 @@
 import shutil
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 HOST = 'resource "terraform_data" "host" {}\n'
 FILES = {"data/a.txt": "planned", "outer.tftpl": '${id} ${file("data/a.txt")}'}

@@ -2,7 +2,7 @@
 """A data source is read after the destroys of what it depends on."""
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 OBJECTS = """
 resource "local_file" "%s" {

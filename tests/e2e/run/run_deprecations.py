@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from project_case import ProjectCase, needs
+from harness import ProjectCase, needs
 
 CHILD = """
 variable "old" {

@@ -7,8 +7,7 @@ import re
 import shutil
 import unittest
 
-from harness import peers
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs, peers
 
 LOCK = ".terraform.lock.hcl"
 KEPT = 'resource "terraform_data" "kept" {}\n'

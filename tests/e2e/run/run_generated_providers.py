@@ -5,7 +5,7 @@ import shutil
 import unittest
 
 import peers
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def importing(*lines):

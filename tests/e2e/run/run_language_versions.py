@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 OPENTOFU = {"PRAVO_DIALECT": "opentofu"}
 

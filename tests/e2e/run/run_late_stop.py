@@ -5,7 +5,7 @@ import subprocess
 import time
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 
 class LateStop(ProjectCase):

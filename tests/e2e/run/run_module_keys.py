@@ -2,7 +2,7 @@
 """An address that omits the key of a module never stands for all of its instances; `[*]` does."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 DATABASE = "module.site.terraform_data.db"
 PRODUCTION = 'module.site["production"].terraform_data.db'

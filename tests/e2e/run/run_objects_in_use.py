@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 COLOUR = block('variable "colour"')
 GREEN = "-var=colour=green"

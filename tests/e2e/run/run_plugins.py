@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
-# ctest-cost: 60
 # ctest-timeout: 900
 """Providers that are programs of their own, good ones and bad ones: terraform-provider-fake speaks the real protocol and
 misbehaves as FAKE_FAULT says (tests/support/plugins/fake_plugin.cpp).

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 SOURCE = (block('variable "engine"', 'default = "v15"') + block('variable "copies"', "default = 1")
           + block('resource "terraform_data" "database"', "count = var.copies",

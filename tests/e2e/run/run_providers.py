@@ -12,6 +12,7 @@ import sys
 import tempfile
 
 from expectations import expect, main
+from harness import Project
 from waiting import wait_until_blocked
 
 PROGRAM = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
@@ -32,29 +33,18 @@ resource "terraform_data" "token" {
 """
 
 
-class Place:
+class Place(Project):
     def __init__(self, root, name, script):
-        self.path = pathlib.Path(root, name)
-        (self.path / "cloud").mkdir(parents=True)
-        (self.path / "main.tf").write_text(THREE)
+        super().__init__(pathlib.Path(root, name), {"main.tf": THREE}, PROGRAM)
+        self.environment |= {"CLOUD": "cloud", "CLOUD_SCRIPT": "script.json", "TMPDIR": tempfile.gettempdir()}
+        (self.path / "cloud").mkdir()
         self.script(script)
 
     def script(self, rules):
         (self.path / "script.json").write_text(json.dumps(rules))
 
-    def start(self, *arguments):
-        environment = {**os.environ, "CLOUD": "cloud", "CLOUD_SCRIPT": "script.json", "TMPDIR": tempfile.gettempdir()}
-        return subprocess.Popen([PROGRAM, *arguments], cwd=self.path, env=environment, text=True,
-                                stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-
-    def run(self, *arguments):
-        return end(self.start(*arguments))
-
     def resources(self):
-        state = self.path / "terraform.tfstate"
-        if not state.exists():
-            return {}
-        return {r["name"]: r["provider"] for r in json.loads(state.read_text())["resources"]}
+        return {r["name"]: r["provider"] for r in self.state()["resources"]}
 
 
 def end(process):
@@ -64,9 +54,9 @@ def end(process):
 
 def side_by_side(root):
     place = Place(root, "side-by-side", [{"call": "configure", "meet": 3}])
-    answer = place.run("plan", "-out=saved")
+    answer = place.attempt("plan", "-out=saved")
     expect("three providers are configured at once at plan", answer.returncode == 0, answer)
-    answer = place.run("apply", "saved")
+    answer = place.attempt("apply", "saved")
     expect("and at apply", answer.returncode == 0, answer)
     wanted = {name: f'provider["registry.terraform.io/hashicorp/fake"].{name}' for name in ("one", "two", "three")}
     got = place.resources()
@@ -75,14 +65,14 @@ def side_by_side(root):
 
 def one_refuses(root):
     place = Place(root, "refuses", [])
-    answer = place.run("plan", "-out=saved")
+    answer = place.attempt("plan", "-out=saved")
     place.script([{"call": "configure", "instance": "two", "error": "the token t has expired", "at": "token"}])
-    answer = place.run("apply", "saved")
+    answer = place.attempt("apply", "saved")
     expect("a provider that refuses is an error at the argument",
            answer.returncode == 1 and "main.tf:15" in answer.stderr and "has expired" in answer.stderr, answer)
     expect("what others manage is there", set(place.resources()) == {"one", "three", "token"}, str(place.resources()))
     place.script([])
-    answer = place.run("apply", "-auto-approve")
+    answer = place.attempt("apply", "-auto-approve")
     expect("the next apply makes the rest", answer.returncode == 0 and len(place.resources()) == 4, answer)
 
 

@@ -5,7 +5,7 @@ import json
 import re
 import unittest
 
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs
 
 SURPRISING, REFUSED = "surprising-result", "not-portable"
 MAPPINGS = "a: &a {k: 1, s: 0}\nb: &b {k: 2, s: 0}\nc: &c {s: 0}\nv:\n"

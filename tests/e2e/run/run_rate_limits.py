@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 60
 """The extra requests of pre-flight checks and of -parallelism=auto, with real providers and a limited server."""
 import http.server
 import json
@@ -8,7 +7,7 @@ import threading
 import time
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 ZONE = ("<R><HostedZone><Id>/hostedzone/Z1</Id><Name>example.com.</Name><Config/></HostedZone><ResourceTagSet/>"
         "<DelegationSet><NameServers><NameServer>ns</NameServer></NameServers></DelegationSet>"

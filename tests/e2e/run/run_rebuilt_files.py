@@ -4,7 +4,7 @@
 import unittest
 
 from advice import last_quoted, offered
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 ARCHIVE = block('data "archive_file" "code"', 'type = "zip"', 'source_dir = "src"', 'output_path = "code.zip"')
 HASH = 'filebase64sha256("code.zip")'

@@ -4,7 +4,7 @@ import base64
 import gzip
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 STORED = '"%s"' % base64.b64encode(gzip.compress(b"boot script", mtime=0)).decode()
 

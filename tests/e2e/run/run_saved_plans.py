@@ -3,12 +3,10 @@
 # ctest-labels: golden
 import hashlib
 import json
-import os
 import pathlib
-import subprocess
 import sys
 
-from expectations import PRAVOC, expect, failures, main
+from harness import Project, expect, failures, main
 
 
 INSTANCES = """
@@ -33,38 +31,25 @@ resource "terraform_data" "a" {
 """
 
 
-class Directory:
-    """A configuration in a directory of its own."""
-
+class Directory(Project):
     def __init__(self, root, name, **files):
-        self.path = pathlib.Path(root, name)
-        self.path.mkdir()
-        self.write(**{"main_tf": INSTANCES, "keys_txt": "x", **files})
+        super().__init__(pathlib.Path(root, name))
+        self.put(**{"main_tf": INSTANCES, "keys_txt": "x", **files})
 
-    def write(self, **files):
-        for name, text in files.items():
-            (self.path / name.replace("_", ".")).write_text(text)
-
-    def run(self, *arguments, **environment):
-        return subprocess.run([PRAVOC, *arguments], capture_output=True, text=True, cwd=self.path, timeout=60,
-                              stdin=subprocess.DEVNULL, env={**os.environ, "TF_WORKSPACE": "", **environment})
+    def put(self, **files):
+        self.write({name.replace("_", "."): text for name, text in files.items()})
 
     def plan(self, *arguments):
-        answer = self.run("plan", "-out=p", *arguments)
-        assert answer.returncode == 0, answer.stderr
-
-    def state(self):
-        state = self.path / "terraform.tfstate"
-        return state.read_text() if state.exists() else ""
+        self.run("plan", "-out=p", *arguments)
 
     def refuses(self, identifier, *arguments, words=(), keeps_state=True, **environment):
         """The command fails with this one error, and says these words; the state stays as it is."""
-        before = self.state()
-        answer = self.run(*arguments, **environment)
+        before = self.state_text()
+        answer = self.attempt(*arguments, **environment)
         ids = [line.rsplit("[", 1)[1].rstrip("]") for line in answer.stderr.splitlines() if line.startswith("error: ")]
         for what, holds in ((f"exit code 1, not {answer.returncode}", answer.returncode == 1),
                             (f"[{identifier}], not {ids}", ids == [identifier]),
-                            ("the state stays", not keeps_state or self.state() == before),
+                            ("the state stays", not keeps_state or self.state_text() == before),
                             *((f"says `{word}`", word in answer.stderr) for word in words)):
             if not holds:
                 failures.append(f"{self.path.name}: {' '.join(arguments)}: {what}\n{answer.stderr[:1500]}")
@@ -73,7 +58,7 @@ class Directory:
 def sources(root):
     d = Directory(root, "sources")
     d.plan()
-    d.write(main_tf=INSTANCES + "\n# another text\n")
+    d.put(main_tf=INSTANCES + "\n# another text\n")
     d.refuses("plan-of-other-sources", "apply", "p")
     (d.path / "main.tf").unlink()
     d.refuses("plan-of-other-sources", "apply", "p")
@@ -88,34 +73,34 @@ def workspace(root):
 
 def states(root):
     d = Directory(root, "states")
-    d.run("apply", "-auto-approve")
+    d.attempt("apply", "-auto-approve")
     d.plan()
     (d.path / "terraform.tfstate").unlink()
-    d.run("apply", "-auto-approve")
+    d.attempt("apply", "-auto-approve")
     d.refuses("plan-of-other-state", "apply", "p")
-    d.write(keys_txt="x,y")
+    d.put(keys_txt="x,y")
     d.plan()
-    d.run("apply", "-auto-approve")
+    d.attempt("apply", "-auto-approve")
     d.refuses("plan-stale", "apply", "p")
 
 
 def first_state(root):
     d = Directory(root, "first_state")
     d.plan()
-    assert d.run("apply", "p").returncode == 0
+    assert d.attempt("apply", "p").returncode == 0
     d.refuses("plan-stale", "apply", "p")
 
 
 def replacements(root):
     d = Directory(root, "replacements")
-    d.run("apply", "-auto-approve")
+    d.attempt("apply", "-auto-approve")
     for address, known in (("terraform_data.a", False), ('terraform_data.a["y"]', False), ("terraform_data.b", False),
                            ('terraform_data.a["x"]', True)):
-        answer = d.run("plan", f"-replace={address}")
+        answer = d.attempt("plan", f"-replace={address}")
         if (answer.returncode, "[replace-unmatched]" in answer.stderr) != (int(not known), not known):
             failures.append(f"-replace={address}: {answer.stdout}{answer.stderr}")
-    d.write(main_tf=INSTANCES + 'resource "terraform_data" "z" {}\n')
-    answer = d.run("plan", "-target=terraform_data.z", '-replace=terraform_data.a["x"]')
+    d.put(main_tf=INSTANCES + 'resource "terraform_data" "z" {}\n')
+    answer = d.attempt("plan", "-target=terraform_data.z", '-replace=terraform_data.a["x"]')
     expect("-target leaves out what is to be replaced", answer.returncode == 0 and "[replace-unmatched]" in answer.stderr
            and "`-target`" in answer.stderr, answer)
 
@@ -123,7 +108,7 @@ def replacements(root):
 def rewrite_plan(d, change):
     """Passes each record of the plan through `change`, and seals it again."""
     kept = "".join(map(change, (d.path / "p").read_text().splitlines(True)[:-1]))
-    d.write(p=kept + '{"end":"%s"}\n' % hashlib.sha256(kept.encode()).hexdigest())
+    d.put(p=kept + '{"end":"%s"}\n' % hashlib.sha256(kept.encode()).hexdigest())
 
 
 def instances(root):
@@ -133,10 +118,10 @@ def instances(root):
         kept, lost = (Directory(root, f"{name}-{refusal}", keys_txt=planned) for name in ("kept", "lost"))
         for d in (kept, lost):
             d.plan()
-            d.write(keys_txt=later)
-        answer = kept.run("apply", "p")
+            d.put(keys_txt=later)
+        answer = kept.attempt("apply", "p")
         expect(f"the planned instances {planned} are made", answer.returncode == 0 and
-               kept.run("state", "list").stdout.split() == [f'terraform_data.a["{key}"]' for key in planned.split(",")], answer)
+               kept.attempt("state", "list").stdout.split() == [f'terraform_data.a["{key}"]' for key in planned.split(",")], answer)
         rewrite_plan(lost, lambda record: "" if record.startswith('{"expansion"') else record)
         lost.refuses(refusal, "apply", "p", words=['`terraform_data.a["y"]`'], keeps_state=False)
 
@@ -155,8 +140,8 @@ def invariant(root):
         d = Directory(root, name, main_tf=f'resource "terraform_data" "a" {{ input = {value} }}\n')
         d.plan()
         rewrite_plan(d, lambda record: record.replace('"X"', '"edited"'))
-        answer = d.run("apply", "p")
-        expect(f"{name}: taken from the plan is {taken}", (answer.returncode == 0, "edited" in d.state()) == (taken, taken), answer)
+        answer = d.attempt("apply", "p")
+        expect(f"{name}: taken from the plan is {taken}", (answer.returncode == 0, "edited" in d.state_text()) == (taken, taken), answer)
 
 
 def unfinished(root):
@@ -175,39 +160,39 @@ resource "terraform_data" "b" {
     d.plan()
     d.refuses("condition-failed", "plan", "-out=p", "-var=size=3")
     d.refuses("plan-incomplete", "apply", "p", words=["`p`"])
-    answer = d.run("show", "-json", "p")
+    answer = d.attempt("show", "-json", "p")
     expect("it can be looked at", answer.returncode == 0 and json.loads(answer.stdout)["errored"] is True, answer)
-    answer = d.run("show", "p")
+    answer = d.attempt("show", "p")
     expect("and says what it is", answer.returncode == 0 and "cannot be applied" in answer.stderr, answer)
     d.plan()
     good = (d.path / "main.tf").read_text()
-    d.write(main_tf=good + "\nresource {")
-    d.run("plan", "-out=p")
-    d.write(main_tf=good)
+    d.put(main_tf=good + "\nresource {")
+    d.attempt("plan", "-out=p")
+    d.put(main_tf=good)
     d.refuses("plan-incomplete", "apply", "p")
-    d.write(notes="not a plan")
-    d.write(main_tf=good + "\nresource {")
-    d.run("plan", "-out=notes")
+    d.put(notes="not a plan")
+    d.put(main_tf=good + "\nresource {")
+    d.attempt("plan", "-out=notes")
     expect("what is no plan stays", (d.path / "notes").read_text() == "not a plan", "it is gone")
 
 
 def files(root):
     d = Directory(root, "files")
     d.refuses("plan-unreadable", "apply", "none", words=["`none`"])
-    d.write(p="{}")
+    d.put(p="{}")
     d.refuses("plan-damaged", "apply", "p")
     d.plan()
     text = (d.path / "p").read_text()
-    d.write(p=text.replace('"x"', '"y"', 1))
+    d.put(p=text.replace('"x"', '"y"', 1))
     d.refuses("plan-damaged", "apply", "p")
-    d.write(p=text[:len(text) // 2])
+    d.put(p=text[:len(text) // 2])
     d.refuses("plan-damaged", "apply", "p")
     current = json.loads(text.split("\n", 1)[0])["pravo_plan"]
     for version in (2, current - 1, current + 1):
-        d.write(p=text)
+        d.put(p=text)
         rewrite_plan(d, lambda record, v=version: record.replace(f'"pravo_plan":{current}', f'"pravo_plan":{v}'))
         d.refuses("plan-version", "apply", "p", words=[f"version {version}", "plan again"])
-        shown = d.run("show", "p")
+        shown = d.attempt("show", "p")
         expect(f"`show` and a plan of version {version}", (shown.returncode == 0) == (version == current - 1), shown)
     d.refuses("plan-write-failed", "plan", "-out=no/such/directory/p")
 
@@ -221,7 +206,7 @@ def variables(root):
     d.refuses("variable-changed", "apply", "-var=token=x", "-var=size=2", "p", words=["`size`"])
     d.plan()
     d.refuses("ephemeral-variable-new", "apply", "-var=token=hunter2", "p", words=["`token`"])
-    answer = d.run("apply", "p", TF_VAR_size="4711")
+    answer = d.attempt("apply", "p", TF_VAR_size="4711")
     expect("an ignored value is reported once, and not shown", answer.returncode == 0
            and answer.stderr.count("[variable-ignored]") == 1 and "4711" not in answer.stderr, answer)
 
@@ -252,7 +237,7 @@ check "c" {
             (d.path / "other.tfstate").unlink(missing_ok=True)
         else:
             other["outputs"]["a"]["value"] = value
-            d.write(other_tfstate=json.dumps(other))
+            d.put(other_tfstate=json.dumps(other))
 
     def warnings(answer):
         return [i for i in (missing, wrong) if i in answer.stderr]
@@ -260,27 +245,27 @@ check "c" {
     for at_plan, at_apply, expected in ((None, None, ([missing], [missing])), (None, 1, ([missing], [])),
                                         (1, None, ([], [missing])), (1, 2, ([], [wrong])), (2, 1, ([wrong], []))):
         put(at_plan)
-        planned = d.run("plan", "-out=p")
-        text = d.run("show", "-json", "p").stdout
+        planned = d.attempt("plan", "-out=p")
+        text = d.attempt("show", "-json", "p").stdout
         put(at_apply)
-        applied = d.run("apply", "p")
+        applied = d.attempt("apply", "p")
         expect(f"{at_plan} at plan, {at_apply} at apply", (warnings(planned), warnings(applied)) == expected
                and planned.returncode == 0 and applied.returncode == 0 and '"read_because_check_nested"' in text,
                planned.stderr + applied.stderr)
         status = "fail" if expected[1] else "pass"
-        record = json.loads(d.state())["check_results"]
+        record = json.loads(d.state_text())["check_results"]
         expect(f"the state says {status}", [r["status"] for r in record] == [status] or expected[1] == [missing],
                json.dumps(record))
     put(None)
-    answer = d.run("plan", "-refresh-only")
+    answer = d.attempt("plan", "-refresh-only")
     expect("-refresh-only plans no reads", answer.returncode == 0 and "will be read" not in answer.stdout, answer.stdout)
-    answer = d.run("destroy", "-auto-approve")
+    answer = d.attempt("destroy", "-auto-approve")
     expect("destroy reads nothing", answer.returncode == 0 and answer.stderr == "", answer.stderr)
 
 
 def unwritable(root):
     d = Directory(root, "unwritable")
-    before = d.run("apply", "-auto-approve", "-lock=false", "-state-out=main.tf/s")
+    before = d.attempt("apply", "-auto-approve", "-lock=false", "-state-out=main.tf/s")
     ids = [line.rsplit("[", 1)[1].rstrip("]") for line in before.stderr.splitlines() if line.startswith("error: ")]
     # Where nothing can be recorded nothing is changed.
     if ids != ["journal-write-failed"] or before.returncode != 1 or (d.path / "errored.tfstate").exists() or \

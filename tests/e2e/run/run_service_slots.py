@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 20
 """How many reads hashicorp/aws sends to each service at once, in each kind of plan."""
 import collections
 import http.server
@@ -10,7 +9,7 @@ import threading
 import time
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 ARN = "arn:aws:ecs:eu-west-1:123456789012:cluster/"
 TYPES = {"aws_ecr_repository": "name", "aws_ecs_cluster": "cluster_name"}

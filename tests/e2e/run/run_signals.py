@@ -7,8 +7,7 @@ import subprocess
 import time
 import unittest
 
-from harness import PRAVOC
-from project_case import ProjectCase
+from harness import PRAVOC, ProjectCase
 from waiting import read_until, wait_until
 
 # The program runs inside the provider's read, so its file shows that the call is under way.

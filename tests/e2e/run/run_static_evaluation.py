@@ -6,8 +6,7 @@ import os
 import random
 import unittest
 
-from harness import PRAVOC
-from project_case import ProjectCase, block, needs
+from harness import PRAVOC, ProjectCase, block, needs
 from site_of_packages import Site, zip_of
 
 MANIFEST = ".terraform/modules/modules.json"

@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs
 
 
 def output(name, kind, value, *more):

@@ -2,7 +2,7 @@
 """What a run does not implement, it refuses before it changes anything."""
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 COMMON = 'resource "terraform_data" "common" {}\n'
 

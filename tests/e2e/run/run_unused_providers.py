@@ -2,7 +2,7 @@
 """An error in a default provider block stops a run only if an object resolves to that block."""
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 BROKEN = 'provider "tls" {\n  proxy { url = data.external.absent.result.url }\n}\n'
 OWN = 'provider "tls" {\n  proxy { from_env = false }\n}\n'

@@ -5,7 +5,7 @@ import re
 import unittest
 
 from commands import COMMANDS, command_lines
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 SECRET = "Kw82nVx5TqLr"
 TOKEN = block('variable "token"', "type = string", "ephemeral = true")

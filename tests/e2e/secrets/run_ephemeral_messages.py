@@ -2,7 +2,7 @@
 """What the user reads about ephemeral values: at a leak, at a mistake in a loop, and at the prompt."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 SECRET = block('variable "secret"', "ephemeral = true", 'default = "x"')
 

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core services golden
-# ctest-cost: 50
 # ctest-timeout: 1800
 """`-ephemeral-max-age`, retried renewals, and the order of closing and destroying, judged by the issuer's log."""
 import random
@@ -9,8 +8,8 @@ import signal
 import subprocess
 import unittest
 
-from project_case import ProjectCase, block
-from sampling import sample_size
+from harness import ProjectCase, block
+from sampling import sample
 from waiting import wait_until
 
 ISSUER = block('provider "lease"', 'alias = "issuer"')
@@ -130,7 +129,7 @@ class MaxAge(LeaseCase):
 
     def test_random_chains_of_credentials(self):
         """The service refuses a token that was revoked before the end of an operation."""
-        for seed in range(sample_size(60)):
+        for seed in sample(60):
             rng, text, names = random.Random(seed), ISSUER, []
             for number in range(rng.randint(1, 4)):
                 from_other = names and rng.random() < 0.4

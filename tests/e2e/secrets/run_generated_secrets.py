@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 KEY = 'ephemeral "tls_private_key" "key" {\n  %s\n  algorithm = "ED25519"\n}\n'
 FROM_FILE = """

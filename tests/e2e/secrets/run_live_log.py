@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 60
 """A trace log with the real aws and vault providers explains a run that hangs, and holds no secret."""
 import json
 import os
@@ -11,8 +10,7 @@ import unittest
 import aws_server
 import servers
 from canaries import Search, secret
-from harness import PRAVOC
-from project_case import ProjectCase
+from harness import PRAVOC, ProjectCase
 from waiting import wait_until
 
 NAMES = ("variable", "stored", "ephemeral", "key", "session")

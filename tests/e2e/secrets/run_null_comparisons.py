@@ -2,7 +2,7 @@
 """In OpenTofu's dialect, a comparison with null has the marks of the value, but not those of its parts."""
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 CONFIGURATION = """
 variable "token" {

@@ -3,7 +3,7 @@
 """A root stores only those sensitive outputs of another state that it reads, hides them, and `audit` finds them."""
 import unittest
 
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs
 
 READ, UNREAD = "mormat-glacier-read", "mormat-harbour-unread"
 UP = "data.terraform_remote_state.up.outputs"

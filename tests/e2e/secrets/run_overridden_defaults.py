@@ -4,7 +4,7 @@ import itertools
 import json
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 
 class OverriddenDefaults(ProjectCase):

@@ -5,7 +5,7 @@ import json
 import unittest
 
 import servers
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs
 
 DATABASES = """
 variable "host" { default = "one" }

@@ -7,7 +7,7 @@ import re
 import unittest
 
 import servers
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs
 
 KEY = {"PRAVO_WRITE_ONLY_KEY": "4f6b1c0d9a7e42b8a35c6d1e8f907b2c"}
 INPUTS = """

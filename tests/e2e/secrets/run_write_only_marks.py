@@ -5,7 +5,7 @@ import json
 import unittest
 
 import servers
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 GENERATED = "ephemeral.random_password.p.result"
 VALUES = {"plain": '"x"', "sensitive": "var.sensitive", "ephemeral": "var.ephemeral", "both": "var.both",

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 30
 """Host certificates: `@cert-authority` beside `ssh`, and an authority as `host_key` beside Terraform."""
 import base64
 import hashlib

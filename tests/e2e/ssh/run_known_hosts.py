@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 30
 """A tunnel and `ssh` read the same known_hosts files, with and without leave to accept a new host."""
 import subprocess
 import unittest

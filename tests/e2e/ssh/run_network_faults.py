@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform services golden
-# ctest-cost: 40
 """Seeded clients use one tunnel, while a relay before sshd refuses, resets, delays and drops its connections.
 
 No byte is wrong, a truncated stream never looks complete, a client's fault ends only its own connection, and nothing
@@ -14,7 +13,7 @@ import socket
 import time
 import unittest
 
-from sampling import sample_size
+from sampling import sample
 from ssh_case import SshCase, echoes
 from tcp_relay import Service, background, reset_on_close
 from waiting import wait_until
@@ -106,7 +105,7 @@ class NetworkFaults(SshCase):
         services = {"greeter": Service(lambda client: client.sendall(GREETING)), "rude": Service(reset_on_close),
                     "closed": Service(None, listens=False)}
         targets = {name: self.enterContext(service).port for name, service in services.items()}
-        first, count = map(int, os.environ.get("SEEDS", f"0,{sample_size(10)}").split(","))
+        first, count = map(int, os.environ.get("SEEDS", f"{sample(10).start},{len(sample(10))}").split(","))
         for seed in range(first, first + count):
             rng = random.Random(seed)
             apply = self.tunnel(targets, keepalive_timeout='"5s"')

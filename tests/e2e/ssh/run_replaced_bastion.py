@@ -4,7 +4,7 @@
 import unittest
 
 import servers
-from project_case import ProjectCase
+from harness import ProjectCase
 from sshd import Server
 from tunnels import tunnel_block
 

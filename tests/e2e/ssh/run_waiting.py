@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 60
 """Tunnels and provisioners wait for a slow server, notice a dead one, and can be interrupted."""
 import signal
 import unittest

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
-# ctest-cost: 30
 # ctest-timeout: 600
 """Full disks, read-only directories, states that are replaced, cut short or newer, dead locks, two runs at once, interrupts: each
 ends with a message that says what to do, and nothing is lost.

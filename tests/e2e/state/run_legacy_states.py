@@ -4,8 +4,7 @@
 import json
 import unittest
 
-from harness import PRAVOC, peers
-from project_case import ProjectCase
+from harness import PRAVOC, ProjectCase, peers
 
 PROGRAMS = list(filter(None, (PRAVOC, peers.optional("terraform-1.15"))))
 READER = """

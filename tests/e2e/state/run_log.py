@@ -4,7 +4,7 @@ import json
 import subprocess
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 MAIN = """variable "stage" { default = "dev" }
 variable "size" {}

@@ -4,8 +4,7 @@ import json
 import random
 import unittest
 
-from harness import PRAVOC
-from project_case import ProjectCase
+from harness import PRAVOC, ProjectCase
 
 LOGGED = """
 resource "terraform_data" "%s" {

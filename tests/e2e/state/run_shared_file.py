@@ -9,8 +9,7 @@ import subprocess
 import unittest
 
 import peers
-from harness import PRAVOC
-from project_case import ProjectCase, needs
+from harness import PRAVOC, ProjectCase, needs
 from waiting import PATIENCE, read_until, wait_until
 
 # Each create is logged. The object with the number $GATE waits for the file `go`.
@@ -90,7 +89,8 @@ class SharedFile(ProjectCase):
                 continue  # a kill there leaves what the one at the next call does
             shutil.rmtree(self.path)
             shutil.copytree(start, self.path)
-            killed = self.traced(f"-einject={call}:signal=KILL:when={calls[:index + 1].count(call)}", arguments=arguments)
+            killed = self.traced(f"-einject={call}:signal=KILL:when={calls[:index + 1].count(call)}",
+                                 arguments=arguments)
             self.assertIn(killed.returncode, (0, -9), killed.stderr)
             if self.state_text().strip():
                 json.loads(self.state_text())

@@ -4,8 +4,7 @@
 import json
 import unittest
 
-from harness import PRAVOC
-from project_case import ProjectCase
+from harness import PRAVOC, ProjectCase
 
 MAIN = """
 resource "local_file" "%s" {

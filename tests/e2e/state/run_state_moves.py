@@ -4,7 +4,7 @@ import itertools
 import re
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 # Without dependencies, objects are destroyed in the order of their addresses: the network first.
 NETWORK, MACHINE, RENAMED = "terraform_data.a_network", "terraform_data.machine", "terraform_data.b_network"

@@ -7,8 +7,9 @@ import json
 import pathlib
 import sys
 
-from beside_terraform import PRAVOC, Pair, held_lock, run, skip_without_terraform
+from beside_terraform import ENVIRONMENT, PRAVOC, Pair, held_lock, run, skip_without_terraform
 from expectations import ONE_RESOURCE, expect, main
+from harness import Project
 
 CONFIGURATION = """
 resource "terraform_data" "a" {
@@ -20,23 +21,18 @@ output "w" {
 """
 
 
-class Directory:
+class Directory(Project):
     def __init__(self, root, name, text=CONFIGURATION):
-        self.path = pathlib.Path(root, name)
-        self.path.mkdir()
-        (self.path / "main.tf").write_text(text)
-
-    def run(self, *arguments, **environment):
-        return run(PRAVOC, self.path, *arguments, **environment)
+        super().__init__(pathlib.Path(root, name), {"main.tf": text}, environment=ENVIRONMENT)
 
     def good(self, *arguments, **environment):
-        answer = self.run(*arguments, **environment)
+        answer = self.attempt(*arguments, **environment)
         expect(f"{self.path.name}: {' '.join(arguments)}", answer.returncode == 0, answer)
         return answer
 
     def refuses(self, identifier, *arguments, words=(), **environment):
         before = sorted((p, p.read_bytes() if p.is_file() else b"") for p in self.path.rglob("*"))
-        answer = self.run(*arguments, **environment)
+        answer = self.attempt(*arguments, **environment)
         what = f"{self.path.name}: {' '.join(arguments)}"
         expect(f"{what}: [{identifier}]", answer.returncode == 1 and f"[{identifier}]" in answer.stderr
                and answer.stdout == "", answer)
@@ -62,7 +58,7 @@ def states_apart(root):
         expect(f"console in {workspace}", answer.stdout.count(f'"{workspace}"') == 2, answer)
         expect(f"state in {workspace}", f'"{workspace}"' in d.good("state", "show", "terraform_data.a").stdout, "")
         expect(f"show in {workspace}", f'"{workspace}"' in d.good("show").stdout, "")
-        answer = d.run("plan", "-detailed-exitcode")
+        answer = d.attempt("plan", "-detailed-exitcode")
         expect(f"nothing to do in {workspace}", answer.returncode == 0, answer)
     answer = d.good("output", "-raw", "w", TF_WORKSPACE="blue")
     expect("TF_WORKSPACE", answer.stdout == "blue", answer)
@@ -117,9 +113,9 @@ def refusals(root):
     (d.path / "terraform.tfstate.d").rmdir()
     (d.path / "terraform.tfstate.d").write_text("")
     d.refuses("workspace-not-written", "workspace", "new", "x", words=["terraform.tfstate.d/x"])
-    answer = d.run("workspace")
+    answer = d.attempt("workspace")
     expect("a command is missing", answer.returncode == 1 and "workspace -help" in answer.stderr, answer)
-    answer = d.run("workspace", "lst")
+    answer = d.attempt("workspace", "lst")
     expect("a slip", answer.returncode == 1 and "did you mean `workspace list`?" in answer.stderr, answer)
 
 

@@ -2,7 +2,7 @@
 """`check` reads the inputs and dependencies of Terragrunt units, and `init` fetches their sources."""
 import unittest
 
-from project_case import block
+from harness import block
 from units import ROOT, Units, dependency, unit
 
 SIZES = """variable "tier" { type = string }

@@ -7,8 +7,7 @@ import random
 import re
 import unittest
 
-from harness import peers
-from project_case import block
+from harness import block, peers
 from units import ROOT, RunnableUnits, dependency, hook, unit
 
 MODULE = """variable "own" { type = string }

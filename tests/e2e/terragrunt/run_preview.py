@@ -4,9 +4,8 @@
 """`plan DIR/...` and `drift DIR/...` through the real Terragrunt."""
 import unittest
 
-from harness import PRAVOC, peers
+from harness import PRAVOC, block, peers
 from ports import reserved_port
-from project_case import block
 from units import ROOT, RunnableUnits, dependency, hook, unit
 
 SECRET = "canary-4f9b27d1c8"

@@ -1,8 +1,7 @@
 """A repository of Terragrunt units."""
 import os
 
-from harness import PRAVOC, peers
-from project_case import ProjectCase, block
+from harness import PRAVOC, ProjectCase, block, peers
 
 ROOT = """remote_state {
   backend  = "local"

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
-# ctest-cost: 35
 # ctest-timeout: 600
 """Mocks and overrides give the verdicts, plans and outputs of Terraform 1.15, and in its dialect OpenTofu's verdicts.
 

@@ -2,7 +2,7 @@
 """Overrides of ephemeral resources, `[*]` in targets, and deprecated outputs in tests."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def override(kind, target, values):

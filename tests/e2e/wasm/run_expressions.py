@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: wasm
-# ctest-cost: 60
 """WebAssembly gives each expression the native value or error: those of the tables, and calls with numbers that do not
 fit 32 bits. Each has a root of its own, in which a failing condition shows the value."""
 import itertools

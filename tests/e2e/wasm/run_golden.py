@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: wasm
-# ctest-cost: 100
 """On the files of the golden cases, the examples and the corpora, WebAssembly prints what the native program prints."""
 import os
 import pathlib

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: golden aws core services
-# ctest-cost: 58
 # ctest-timeout: 1800
 """What `check` and `validate` say of arguments and blocks, beside what Terraform 1.15.5 said of the same providers.
 

@@ -5,7 +5,7 @@ import json
 import unittest
 
 from configurations import action, resource, trigger
-from project_case import ProjectCase
+from harness import ProjectCase
 
 SECRET = "correct-horse-7-battery"
 NOTIFY = "action.local_command.notify"

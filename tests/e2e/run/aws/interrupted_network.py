@@ -9,7 +9,7 @@ import botocore.session
 
 import soak
 from aws_server import Server
-from project_case import ProjectCase
+from harness import ProjectCase
 from slow_network import SlowNetwork
 
 STACK = """

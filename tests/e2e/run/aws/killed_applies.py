@@ -10,8 +10,7 @@ import urllib.request
 
 import soak
 from aws_server import Server
-from harness import PRAVOC
-from project_case import ProjectCase
+from harness import PRAVOC, ProjectCase
 
 MAIN = """
 terraform {

@@ -4,7 +4,7 @@
 import unittest
 
 from aws_server import Server
-from project_case import ProjectCase
+from harness import ProjectCase
 
 MAIN = """
 variable "role" {

@@ -5,7 +5,7 @@ import unittest
 
 import interrupted_network
 import peers
-from project_case import block
+from harness import block
 
 MODULE = (block('resource "aws_iam_role" "a"', 'for_each = toset(["read"])', "name = each.key",
                 'assume_role_policy = "{}"', block("lifecycle", "ignore_changes = all")) +

@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
 # ctest-labels: aws terraform
-# ctest-cost: 70
 """A rule, route or policy is drift exactly if no root manages it."""
 import json
 import unittest
 
 import interrupted_network
 import peers
-from project_case import block
+from harness import block
 
 POLICY = "policy = " + json.dumps(json.dumps({"Version": "2012-10-17", "Statement": [
     {"Effect": "Allow", "Action": "*", "Resource": "*"}]}))

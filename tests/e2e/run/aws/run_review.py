@@ -6,7 +6,7 @@ import unittest
 
 import interrupted_network
 import peers
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 SECRET = "Lm48vRq2xZp7"
 

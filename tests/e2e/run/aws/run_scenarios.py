@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # ctest-labels: aws terraform services
 # ctest-timeout: 1800
-# ctest-cost: 300
 """Configurations of hashicorp/aws 5 against moto_server.
 
     run_scenarios.py [SCENARIO...]

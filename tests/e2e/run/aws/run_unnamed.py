@@ -5,8 +5,7 @@ import re
 import unittest
 
 from aws_server import Server
-from harness import PRAVOC
-from project_case import ProjectCase
+from harness import PRAVOC, ProjectCase
 
 MAIN = """
 provider "aws" {

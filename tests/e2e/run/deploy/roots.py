@@ -2,7 +2,7 @@
 import json
 import re
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def data(name, *lines):

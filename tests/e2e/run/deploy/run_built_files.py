@@ -4,7 +4,7 @@
 import re
 import unittest
 
-from project_case import block
+from harness import block
 from roots import Roots, data, runs
 
 ARCHIVE = block('data "archive_file" "code"', 'type = "zip"', 'source_content = "hello"',

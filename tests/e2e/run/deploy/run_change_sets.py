@@ -5,7 +5,7 @@ import json
 import unittest
 
 from advice import follow
-from project_case import block
+from harness import block
 from roots import Roots, data, output, reads, runs
 
 SECRET = "Zq7vK2xw9Rt4Lm8p"

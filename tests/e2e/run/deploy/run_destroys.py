@@ -4,7 +4,7 @@ import json
 import stat
 import unittest
 
-from project_case import block
+from harness import block
 from roots import Roots, data, output, reads
 
 LOGS = block('provisioner "local-exec"', "when = destroy", 'command = "basename $PWD >> ../order; test ! -e stuck"')

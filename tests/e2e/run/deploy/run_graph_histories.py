@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform services
-# ctest-cost: 25
 # ctest-timeout: 1800
 """Generated repositories whose roots are linked by outputs and by data sources, on a real Consul.
 
@@ -14,10 +13,10 @@ import subprocess
 import unittest
 
 import servers
+from harness import block
 from processes import processes_below
-from project_case import block
 from roots import Roots, output, reads
-from sampling import sample_size
+from sampling import sample
 from waiting import wait_until
 
 ROOTS = ("r0", "r1", "r2", "r3")
@@ -105,7 +104,7 @@ class Histories(Roots):
         self.assertEqual((self.policies(), self.out("state", "list", "./...")), ({}, ""))
 
     def test_histories(self):
-        for seed in range(sample_size(30, few=3)):
+        for seed in sample(30, few=3):
             self.history(random.Random(seed))
 
 

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core services
-# ctest-cost: 40
 # ctest-timeout: 1800
 """Generated deployments of three roots, with outside changes, other applies, failures and kills after the approval.
 
@@ -17,10 +16,10 @@ import subprocess
 import time
 import unittest
 
+from harness import block
 from processes import processes_below
-from project_case import block
 from roots import Roots, output, reads
-from sampling import is_representative, sample_size
+from sampling import is_representative, sample
 from waiting import wait_until
 
 ROOTS = ("net", "db", "app")
@@ -156,7 +155,7 @@ class Histories(Roots):
 
     def test_histories(self):
         results = collections.Counter()
-        for number in range(sample_size(300, few=len(EVENTS))):
+        for number in sample(300, few=len(EVENTS)):
             with self.subTest(number):
                 results[self.history(number)] += 1
         print(sorted(results.items()))

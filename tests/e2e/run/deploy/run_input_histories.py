@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core services
-# ctest-cost: 15
 """Generated roots of which one input changes after the approval, each deployed beside a saved plan.
 
 The provider and the provisioners get what the saved plan gives them, or the root is refused before any change. Before
@@ -11,9 +10,9 @@ import random
 import shutil
 import unittest
 
-from project_case import block
+from harness import block
 from roots import LedgerRoots
-from sampling import is_representative, sample_size
+from sampling import is_representative, sample
 
 HEAD = 'package estate\nimport ("pravo.dev/pravo", "pravo.dev/providers/acme/ledger")\n$ledger: ledger.#Provider\n'
 POLICY = "@pravo(policy)\n// %s\nresource_changes: [...{mode: \"managed\" | \"data\"}]\n"
@@ -113,7 +112,7 @@ class InputHistories(LedgerRoots):
 
     def test_histories(self):
         results = collections.Counter()
-        for number in range(sample_size(200, few=22)):
+        for number in sample(200, few=22):
             with self.subTest(number):
                 results[self.history(number)] += 1
         print(sorted(results.items()))

@@ -2,7 +2,7 @@
 """`plan -since=REF` warns if it destroys in a root that the commits of REF, which the checkout lacks, have changed."""
 import unittest
 
-from project_case import block
+from harness import block
 from roots import Roots, data
 
 

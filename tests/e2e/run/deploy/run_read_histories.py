@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core services
-# ctest-cost: 15
 # ctest-timeout: 1800
 """Generated roots whose data sources change after the approval, each deployed beside a saved plan.
 
@@ -11,9 +10,9 @@ import random
 import shutil
 import unittest
 
-from project_case import block
+from harness import block
 from roots import LedgerRoots, runs
-from sampling import is_representative, sample_size
+from sampling import is_representative, sample
 
 HEAD = ('package estate\nimport ("pravo.dev/providers/acme/ledger", "pravo.dev/providers/hashicorp/local")\n'
         "$ledger: ledger.#Provider\n$local: local.#Provider\n")
@@ -102,7 +101,7 @@ class ReadHistories(LedgerRoots):
 
     def test_histories(self):
         results = collections.Counter()
-        for number in range(sample_size(300, few=12)):
+        for number in sample(300, few=12):
             with self.subTest(number):
                 results[self.history(number)] += 1
         print(sorted(results.items()))

@@ -5,7 +5,7 @@ import json
 import shutil
 import unittest
 
-from project_case import block
+from harness import block
 from roots import Roots, data, output, reads, runs
 
 APPROVED, LATER = "release-1.4.0", "release-1.5.0"

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from project_case import block
+from harness import block
 from roots import Roots, data, runs
 
 POLICY = '@pravo(policy)\nresource_changes: [...{type: !="%s"}]\n'

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 50
 """With real providers: the plans of several roots are judged together, and no stored fact is lost between runs."""
 import re
 import shutil
@@ -8,7 +7,7 @@ import unittest
 
 import servers
 from advice import offered
-from project_case import block
+from harness import block
 from roots import Roots, data, output, reads, runs
 
 MOUNT = block('resource "vault_mount" "a"', 'path = "ledger"', 'type = "kv"')
@@ -304,9 +303,10 @@ class WithVault(Roots):
         self.apply()
         self.write(kept)
         # An empty list proves nothing, since an import may leave it empty.
-        refusal = self.says("apply -strict -auto-approve", "-allow-destroy=vault_identity_group_policies.c", code=1)
-        self.assertNotIn("-allow-destroy=vault_identity_group_policies.b", refusal)
-        self.says("apply -strict -auto-approve -allow-destroy=vault_identity_group_policies.c", "2 destroyed")
+        refusal = self.says("apply -strict -auto-approve", "destroys `vault_identity_group_policies.c`, which", code=1)
+        self.assertNotIn("destroys `vault_identity_group_policies.b`", refusal)
+        self.write(kept + block("removed", "from = vault_identity_group_policies.c", "lifecycle { destroy = false }"))
+        self.says("apply -strict -auto-approve", "1 destroyed")
 
     def test_two_roots_overwrite_one_policy(self):
         self.start("a", "b")

@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 60
 """Objects without a name move to another root under other block names, with the real AWS provider."""
 import unittest
 
 import aws_server
-from project_case import block
+from harness import block
 from roots import Roots
 
 PROVIDER = block('provider "aws"', 'region = "eu-west-1"', 'access_key = "x"', 'secret_key = "x"')

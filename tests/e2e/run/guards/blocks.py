@@ -1,5 +1,5 @@
 """The blocks that refactorings consist of."""
-from project_case import block
+from harness import block
 
 PROTECTED = "lifecycle { prevent_destroy = true }"
 SPECIFICATION = 'package site\nimport "pravo.dev/providers/acme/depot"\n$depot: depot.#Provider\n'

@@ -6,7 +6,7 @@ import unittest
 from advice import offered
 from blocks import field, resource, spec
 from depot import RULES, Depot, item
-from project_case import block
+from harness import block
 
 TITLE = "destroys objects that hold data or keys"
 HOLDS_DATA = 'data_types = ["depot_item"]'

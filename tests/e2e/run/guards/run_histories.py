@@ -12,7 +12,7 @@ import unittest
 
 from blocks import field, moved, spec
 from depot import Depot, item
-from sampling import is_representative, sample_size
+from sampling import is_representative, sample
 
 LABELS = "abcdef"
 OBJECTS = [(zone, name) for zone in ("main", "north") for name in "pqrs"]
@@ -67,7 +67,7 @@ class Histories(Depot):
 
     def test_each_loss_is_foreseen_and_avoidable(self):
         seen = collections.Counter()
-        for seed in range(sample_size(120)):
+        for seed in sample(120):
             with self.subTest(seed=seed):
                 self.setUp()
                 rng, code = random.Random(seed), (in_terraform, in_cue)[seed % 2]

@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
-# ctest-cost: 10
 """A rename of many instances gets all its moves. At these sizes, a search that compares all pairs does not end."""
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 TENANTS = """
 locals {

@@ -4,7 +4,7 @@
 import unittest
 
 import servers
-from project_case import ProjectCase, block, needs
+from harness import ProjectCase, block, needs
 
 
 @needs("vault")

@@ -9,7 +9,7 @@ import unittest
 from advice import offered
 from blocks import PROTECTED, field, in_module, resource, spec
 from depot import RULES, Depot, item
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 TITLE = "This plan destroys objects that hold data or keys"
 REFUSED = "This plan is refused"

@@ -7,7 +7,7 @@ import contextlib
 import re
 import unittest
 
-from project_case import ProjectCase
+from harness import ProjectCase
 from refactorings import HARMFUL, HARMLESS
 from stores import STORES
 

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 20
 """No rename of a resource block is silent, and no proposed move joins two different objects, with real providers.
 
 Each root is applied once. Then each block that has instances gets another name without a `moved` block, one at a time:
@@ -22,7 +21,7 @@ import unittest
 
 import aws_server
 import servers
-from project_case import ProjectCase
+from harness import ProjectCase
 from renaming import Block, destinations, differences, managed_instances, moves_in, renamed
 
 OWN_ROOTS = sorted((pathlib.Path(__file__).parent / "renames").iterdir())

@@ -8,7 +8,7 @@ import unittest
 from advice import follow, last_quoted, offered
 from blocks import PROTECTED, field, forgotten, imported, in_module, moved, resource, spec
 from depot import Depot, item
-from project_case import block, needs
+from harness import block, needs
 
 BANNER = "Warning: this plan destroys objects that had `prevent_destroy`"
 GUARDED = "$lifecycle: prevent_destroy: true"

@@ -5,7 +5,7 @@ import unittest
 from advice import follow, last_quoted, offered
 from blocks import imported, resource
 from depot import Depot, item, later
-from project_case import block
+from harness import block
 
 OFF = "-preflight=off"
 

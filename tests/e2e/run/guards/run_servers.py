@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 70
 """The safeguards that need a catalogue, with real providers."""
 import contextlib
 import unittest
@@ -8,7 +7,7 @@ import unittest
 import stores
 from advice import offered
 from blocks import PROTECTED, forgotten, imported, in_module, resource
-from project_case import ProjectCase
+from harness import ProjectCase
 from refactorings import NEW_SECRET, bucket, database, mount, policy, secret
 
 

@@ -6,7 +6,7 @@ import unittest
 from advice import follow, last_quoted, offered
 from blocks import PROTECTED, field, forgotten, imported, in_module, moved, resource, spec
 from depot import RULES, Depot, item
-from project_case import block
+from harness import block
 
 NOT_PROVED = "Not proved"
 

@@ -3,7 +3,7 @@ import boto3
 
 import aws_server
 import servers
-from project_case import block
+from harness import block
 
 
 class Vault:

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 45
 """Identities of hashicorp/aws 6 (protocol 5, both of its SDKs) on moto_server, against Terraform 1.15."""
 import shutil
 

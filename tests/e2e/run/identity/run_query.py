@@ -4,8 +4,7 @@
 import json
 import unittest
 
-from harness import PRAVOC, peers
-from project_case import block, needs
+from harness import PRAVOC, block, needs, peers
 from zones import Case, zones
 
 TERRAFORM = peers.optional("terraform-1.15")

@@ -4,7 +4,7 @@
 import unittest
 import zipfile
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 PACKAGE = ['type = "zip"', 'source_dir = "src"', 'output_path = "package.zip"']
 

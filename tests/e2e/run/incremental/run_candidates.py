@@ -4,7 +4,7 @@ import random
 import re
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 REST = "an edit or a value that the provider read"
 

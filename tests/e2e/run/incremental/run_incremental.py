@@ -6,8 +6,8 @@ import time
 import unittest
 
 from depot import item
+from harness import block
 from incremental_case import KIND, Incremental, chain
-from project_case import block
 
 SECRET = "Kw82nVx5TqLr"
 

@@ -3,7 +3,7 @@
 """An incremental plan notices another server in PGPORT, and a grant that was revoked along with its twin."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 from servers import PostgreSQL
 
 ROLE = block('resource "postgresql_role" "r"', 'name = "reader"')

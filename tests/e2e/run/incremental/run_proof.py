@@ -3,8 +3,8 @@
 import unittest
 
 from depot import item
+from harness import block
 from incremental_case import KIND, Incremental, chain
-from project_case import block
 
 SIZE = 'variable "size" { default = 1 }\n'
 EDIT = "-var=size=2"

@@ -4,7 +4,7 @@ import re
 import unittest
 
 from depot import Depot, item
-from project_case import block
+from harness import block
 
 SECRET = "Kw82nVx5TqLr"
 SPECIFICATION = """package estate

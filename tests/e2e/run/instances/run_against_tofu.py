@@ -8,7 +8,7 @@ import json
 import pathlib
 import unittest
 
-from project_case import block
+from harness import block
 from recordings import Recording
 from zones import Case, call, in_each, item, lifecycle, zones
 

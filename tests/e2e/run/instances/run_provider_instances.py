@@ -7,8 +7,7 @@ import subprocess
 import time
 import unittest
 
-from harness import PRAVOC
-from project_case import block
+from harness import PRAVOC, block
 from zones import Case, call, in_each, item, lifecycle, zones
 
 RULES = 'must_not_exist "item" {\n  targets = ["depot_item.name"]\n  noun = "item"\n}\n'

@@ -2,7 +2,7 @@
 import json
 
 import peers
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 EMPTY_STATE = '{"version": 4, "terraform_version": "1.11.4", "serial": 1, "lineage": "l", "outputs": {}}'
 

@@ -3,7 +3,7 @@
 """An object is refreshed after each data source that its block depends on, which may write the object's file."""
 import unittest
 
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 # A refresh that does not wait comes within the pause.
 SCRIPT = """sleep 0.5

@@ -6,7 +6,7 @@ import botocore.session
 
 import aws_server
 import servers
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 from slow_network import SlowNetwork
 
 

@@ -4,8 +4,8 @@
 import unittest
 
 import peers
+from harness import ProjectCase, block, needs
 from parts import resource
-from project_case import ProjectCase, block, needs
 
 MODULE = block('variable "size"') + resource("terraform_data.this", "count = 1", "input = { size = var.size, a = 1 }")
 ONE = "module.one.terraform_data.this[0]"

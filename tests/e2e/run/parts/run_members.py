@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 120
 """A plan removes no member that another block declares, or that the configuration never listed."""
 import json
 import unittest
 
 import parts
+from harness import block
 from parts import resource
-from project_case import block
 
 SSH = block("ingress", "from_port = 22", "to_port = 22", 'protocol = "tcp"', 'cidr_blocks = ["10.1.0.0/16"]')
 RULE = resource("aws_vpc_security_group_ingress_rule.app", "security_group_id = aws_security_group.a.id",

@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 120
 """What a replacement takes along is restored in the same apply, and nothing else is."""
 import unittest
 
 import parts
 import repair_histories
+from harness import block
 from parts import resource
-from project_case import block
 from proxy import HttpConnection, Proxy
 
 REPLACE = "-replace=aws_lambda_function.a"

@@ -2,8 +2,8 @@
 """`check` reports two blocks that undo each other, and no pair that may agree."""
 import unittest
 
+from harness import ProjectCase, block
 from parts import ROLE, resource
-from project_case import ProjectCase, block
 
 SSH = block("ingress", "from_port = 22", "to_port = 22", 'protocol = "tcp"', 'cidr_blocks = ["10.1.0.0/16"]')
 NO_RULES = block('dynamic "ingress"', "for_each = []", SSH.replace("ingress", "content"))

@@ -2,7 +2,7 @@
 import json
 
 import aws_server
-from project_case import block
+from harness import block
 from reported_change import CREATE_FIRST, NO_REPORT, Change, resource
 
 TERRAFORM = "https://github.com/hashicorp/terraform/"

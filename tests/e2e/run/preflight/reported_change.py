@@ -3,7 +3,7 @@ import dataclasses
 import json
 import typing
 
-from project_case import block
+from harness import block
 
 NO_REPORT = None
 CREATE_FIRST = "lifecycle { create_before_destroy = true }"

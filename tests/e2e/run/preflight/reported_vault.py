@@ -1,6 +1,6 @@
 """Changes to Vault for run_reported_soak.py."""
 import servers
-from project_case import block
+from harness import block
 from reported_change import NO_REPORT, Change, resource
 
 PROVIDER = "https://github.com/hashicorp/terraform-provider-vault/"

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: aws services
-# ctest-cost: 80
 # ctest-timeout: 900
 """Each row of the AWS catalogue against moto_server, with hashicorp/aws 5 (TF_PLUGIN_MIRROR) and 6 (the peers).
 
@@ -12,12 +11,12 @@ import json
 import pathlib
 import re
 import shutil
-import subprocess
 
 import aws_server
 import catalogue_objects
 import catalogue_rows
 import expectations
+import harness
 import peers
 from expectations import expect
 
@@ -54,33 +53,25 @@ class Run:
         return [each for each in self.diagnostics if each.get("address") == address]
 
 
-class Project:
+class Project(harness.Project):
     """A directory with some of the fixtures and an empty state."""
 
     def __init__(self, path, mirror, environment, *fixtures):
-        self.path = path
-        self.environment = environment
-        path.mkdir(parents=True)
+        super().__init__(path, environment=environment)
         for name in ("provider.tf", "pravoc.hcl", *fixtures):
             shutil.copy(catalogue_rows.FIXTURES / name, path)
         # Some fixtures lack their parents on purpose.
         skipped = json.dumps(re.findall(r'^must_\w+ "(.*)"', catalogue_rows.other_rules("aws"), re.M))
         settings = path / "pravoc.hcl"
         settings.write_text(settings.read_text().replace("preflight {", f"preflight {{\n  skip = {skipped}"))
-        process = self.start("init", f"-plugin-dir={mirror}")
-        if process.returncode:
-            raise RuntimeError(f"init failed:\n{process.stderr}")
-
-    def start(self, *arguments):
-        return subprocess.run([expectations.PRAVOC, *arguments], cwd=self.path, env=self.environment,
-                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600)
+        self.run("init", f"-plugin-dir={mirror}")
 
     def plan(self, *arguments):
-        return Run(self.start("plan", "-json", *arguments))
+        return Run(self.attempt("plan", "-json", *arguments, timeout=600))
 
     def apply_unchecked(self, addresses):
-        return Run(self.start("apply", "-json", "-auto-approve", "-preflight=off", "-parallelism=100",
-                              *(f"-target={address}" for address in sorted(addresses))))
+        return Run(self.attempt("apply", "-json", "-auto-approve", "-preflight=off", "-parallelism=100",
+                                *(f"-target={address}" for address in sorted(addresses)), timeout=600))
 
     def expect(self, what, condition, answer):
         expect(f"{self.path.parent.name}: {what}", condition, str(answer))

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 200
 # ctest-timeout: 900
 """The catalogues report doomed changes and pass valid ones, on Vault, Consul, PostgreSQL and moto."""
 import unittest

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: services
-# ctest-cost: 30
 # ctest-timeout: 600
 """Each row of the catalogue for Google Cloud, with the real provider against a mock of the APIs' documented paths.
 
@@ -10,10 +9,10 @@ google_objects.py.
 import json
 import pathlib
 import re
-import subprocess
 
 import catalogue_rows
 import expectations
+import harness
 import mock_google
 from expectations import expect
 from google_objects import INSTANCE, INSTANCES, OBJECTS
@@ -39,15 +38,12 @@ class Run:
             f"{each.get('address')}: {each['summary']} {each['detail'][:200]!r}\n  " for each in self.diagnostics)
 
 
-class Project:
+class Project(harness.Project):
     def __init__(self, path, cloud):
-        self.path = path
+        super().__init__(path, environment=cloud.environment)
         self.cloud = cloud
-        path.mkdir()
         self.configure(resources(FREE))
-        process = self.start("init")
-        if process.returncode:
-            raise RuntimeError(f"init failed:\n{process.stderr}")
+        self.run("init")
 
     def configure(self, resources):
         """`resources` has the arguments by address."""
@@ -55,14 +51,10 @@ class Project:
                   for kind, name in [address.split(".")]]
         (self.path / "main.tf.json").write_text(json.dumps({"provider": PROVIDER, "resource": blocks}, indent=1))
 
-    def start(self, *arguments):
-        return subprocess.run([expectations.PRAVOC, *arguments], cwd=self.path, env=self.cloud.environment,
-                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=300)
-
     def plan(self, resources):
         self.configure(resources)
         self.cloud.asked.clear()
-        return Run(self.start("plan", "-json"))
+        return Run(self.attempt("plan", "-json"))
 
 
 def expect_equal(what, actual, expected, run=None):
@@ -144,7 +136,7 @@ def check_stored_objects(project, refused):
                                for _, text in re.findall(r"^( *)(import {\n.*?^\1})", each["detail"], re.M | re.S)))
     kept = {f"{kind}.it": TAKEN[kind].arguments | {"lifecycle": {"ignore_changes": "all"}} for kind in IMPORTABLE}
     project.configure(kept)
-    run = Run(project.start("apply", "-json", "-auto-approve"))
+    run = Run(project.attempt("apply", "-json", "-auto-approve"))
     imports.unlink()
     expect("the printed import blocks adopt the objects", run.code == 0 and not run.findings, run.report)
     run = project.plan(kept | {f"{kind}.twin": TAKEN[kind].arguments | TAKEN[kind].spelling for kind in IMPORTABLE})

@@ -4,7 +4,7 @@
 import unittest
 
 import mock_google
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 OWNER = "user:founder@example.com"
 POLICY = "cloudresourcemanager/v1/projects/shop:getIamPolicy"

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core services
-# ctest-cost: 35
 """Random histories over a few names: the verdict of a plan agrees with what an apply without checks does.
 
 PRAVO_SEED and PRAVO_COUNT choose other histories."""
@@ -9,7 +8,7 @@ import random
 import unittest
 
 from depot import Depot, item
-from sampling import sample_size
+from sampling import sample
 
 NAMES = ["p", "q", "r", "s", "t", "u"]
 LABELS = "abcd"
@@ -67,7 +66,7 @@ class Histories(Depot):
     def test_plans_foresee_applies(self):
         first = int(os.environ.get("PRAVO_SEED", "0"))
         codes = set()
-        for seed in range(first, first + int(os.environ.get("PRAVO_COUNT", sample_size(12)))):
+        for seed in range(first, first + int(os.environ.get("PRAVO_COUNT", len(sample(12))))):
             self.setUp()
             codes.update(self.run_history(seed))
         self.assertEqual(codes, {0, 1})

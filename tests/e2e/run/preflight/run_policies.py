@@ -7,7 +7,7 @@ import unittest
 
 from aws_server import Server
 from catalogue_objects import clients
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 # For each element, the valid choices and the invalid ones. None leaves it out.
 ELEMENTS = {

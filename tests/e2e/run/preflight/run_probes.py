@@ -3,7 +3,7 @@
 import unittest
 
 from depot import RULES, Depot, item
-from project_case import block
+from harness import block
 
 
 class Probes(Depot):

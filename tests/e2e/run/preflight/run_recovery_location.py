@@ -4,8 +4,8 @@
 import unittest
 
 import servers
+from harness import block
 from interrupted import Interrupted
-from project_case import block
 
 
 class ComputedLocation(Interrupted):

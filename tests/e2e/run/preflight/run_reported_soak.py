@@ -12,7 +12,7 @@ import reported_aws
 import reported_consul
 import reported_postgresql
 import reported_vault
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 
 def diagnostics(events):

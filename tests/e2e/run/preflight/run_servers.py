@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 30
 """The catalogues for Vault, PostgreSQL and Consul, with the real providers and servers."""
 import json
 import subprocess

@@ -2,7 +2,7 @@
 """With `-allow-deferral`, a saved plan is refused if the outputs that it took from another root have changed."""
 import unittest
 
-from project_case import block
+from harness import block
 from staged_case import STAGED, StagedCase, data
 
 OUTPUTS = "data.terraform_remote_state.up.outputs"

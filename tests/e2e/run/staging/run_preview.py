@@ -3,7 +3,7 @@
 import subprocess
 import unittest
 
-from project_case import block
+from harness import block
 from staged_case import StagedCase, data
 
 SECRET = "canary-51c0ffee"

@@ -7,7 +7,7 @@ import random
 import re
 import unittest
 
-from project_case import block
+from harness import block
 from staged_case import STAGED, StagedCase, data
 
 TYPES = ("local_file", "local_sensitive_file")

@@ -6,7 +6,7 @@ import unittest
 
 import servers
 from fixture_s3 import Moto
-from project_case import block
+from harness import block
 from staged_case import STAGED, StagedCase, data
 
 MANIFESTS = """locals {

@@ -6,7 +6,7 @@ import json
 import subprocess
 import unittest
 
-from project_case import block, needs
+from harness import block, needs
 from staged_case import STAGED, StagedCase, data
 
 FIRST = block("lifecycle", "create_before_destroy = true")

@@ -1,5 +1,5 @@
 """What the tests of staged applies and of previews share."""
-from project_case import ProjectCase, block
+from harness import ProjectCase, block
 
 STAGED = "-allow-deferral"
 

@@ -110,18 +110,18 @@ def without_provider(case):
     return texts
 
 
-def arguments(count, seed, compared):
+def arguments(count, seed, compared, first):
     parser = argparse.ArgumentParser(description="Holds `pravoc check` against runs of random configurations.")
     parser.add_argument("--count", type=int, default=count)
     parser.add_argument("--seed", type=int, default=seed)
-    parser.add_argument("--first", type=int, default=0, help="the number of the first configuration")
+    parser.add_argument("--first", type=int, default=first, help="the number of the first configuration")
     parser.add_argument("--compared", type=int, default=compared, help="of each round, how many go to terraform")
     parser.add_argument("--print", action="store_true", help="print the configurations, and do nothing")
     return parser.parse_args()
 
 
-def main(count, seed, compared):
-    options = arguments(count, seed, compared)
+def main(count, seed, compared, first=0):
+    options = arguments(count, seed, compared, first)
     numbers = range(options.first, options.first + options.count)
     if options.print:
         for number in numbers:

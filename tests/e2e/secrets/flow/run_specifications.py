@@ -5,7 +5,7 @@
 import sys
 
 import specification_runs
-from sampling import sample_size
+from sampling import sample_options
 
 if __name__ == "__main__":
-    sys.exit(specification_runs.main(count=sample_size(300), seed=1))
+    sys.exit(specification_runs.main(**sample_options(300), seed=1))

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: core services
-# ctest-cost: 34
 """run_windows.py [FIRST COUNT]: random configurations whose ephemeral resources are needed in every way, through every kind of run.
 
 They are valid, so each run has to succeed. What it opens it closes, and nothing is opened or made after an ephemeral resource was
@@ -15,7 +14,7 @@ import subprocess
 import sys
 import tempfile
 
-from sampling import sample_size
+from sampling import sample
 
 PRAVOC = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
 APPLY = "apply -auto-approve"
@@ -165,7 +164,7 @@ def fault_of(configuration, directory):
     return None
 
 
-def main(first=0, count=sample_size(100)):
+def main(first=sample(100).start, count=len(sample(100))):
     if not PRAVOC:
         print("skipped: pravoc_with_test_provider is not built (PRAVOC_WITH_TEST_PROVIDER is not set)")
         return 77

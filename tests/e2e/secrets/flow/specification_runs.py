@@ -12,7 +12,7 @@ import tempfile
 import canaries
 import soak
 import specifications
-from harness import built
+from harness import Project, built
 from runs import ENVIRONMENT, VIOLATION, Fault, Runs
 from specifications import Taint
 
@@ -25,15 +25,13 @@ SHOWN = 10
 SHARES = {"leaks": 0.15, "applied twice": 0.15, "failed in a run": 0.03}
 
 
-class Directory:
+class Directory(Project):
     """A specification with one assignment of its secrets."""
 
     def __init__(self, path, text, assignment):
-        self.path = path
-        path.mkdir()
-        (path / "main.cue").write_text(text)
-        self.environment = {**ENVIRONMENT, "TF_CLI_CONFIG_FILE": os.devnull, "PRAVO_OWN_PROVIDERS": "all",
-                            "PRAVO_CACHE_DIR": str(path / "cache"), **assignment}
+        super().__init__(path, {"main.cue": text}, environment={
+            **ENVIRONMENT, "TF_CLI_CONFIG_FILE": os.devnull, "PRAVO_OWN_PROVIDERS": "all",
+            "PRAVO_CACHE_DIR": str(path / "cache"), **assignment})
 
     def run(self, *arguments):
         answer = subprocess.run([PRAVOC, *arguments], cwd=self.path, env=self.environment, stdin=subprocess.DEVNULL,
@@ -133,11 +131,11 @@ def prepare(root):
     (root / "schemas.json").write_bytes(answer.stdout)
 
 
-def main(count, seed):
+def main(count, seed, first=0):
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--count", type=int, default=count)
     parser.add_argument("--seed", type=int, default=seed)
-    parser.add_argument("--first", type=int, default=0, help="the number of the first specification")
+    parser.add_argument("--first", type=int, default=first, help="the number of the first specification")
     parser.add_argument("--jobs", type=int, default=min(2, os.cpu_count() or 1))
     parser.add_argument("--print", action="store_true", help="print the specifications, and do nothing")
     options = parser.parse_args()

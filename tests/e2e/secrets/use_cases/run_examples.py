@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
-# ctest-cost: 60
 """Each example in docs/examples that has a run.sh works for an ordinary user, and shows what it promises."""
 import os
 import pathlib

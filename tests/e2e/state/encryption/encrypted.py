@@ -3,7 +3,7 @@ import base64
 import json
 import sys
 
-from project_case import ProjectCase
+from harness import ProjectCase
 
 PASSPHRASE = "PASSPHRASE-0123456789"
 SECRET = "MARKED-SECRET"

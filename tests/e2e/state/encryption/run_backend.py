@@ -6,7 +6,7 @@ import unittest
 
 from encrypted import RESOURCE, SECRET, SETTINGS, Encrypted
 from fixture_http import Fixture
-from project_case import needs
+from harness import needs
 
 SPECIFICATION = """package estate
 

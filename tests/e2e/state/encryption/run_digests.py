@@ -5,7 +5,7 @@ import json
 import unittest
 
 from encrypted import METHOD, PASSPHRASE, PLAIN, STATE, Encrypted, pbkdf2, with_fallback
-from project_case import block
+from harness import block
 
 LOGIN = 'variable "word" { ephemeral = true }\nvariable "revision" { default = 1 }\n' + block(
     'resource "safe_item" "a"', "secret_wo = var.word", "secret_wo_version = var.revision")

@@ -8,8 +8,7 @@ import unittest
 import servers
 from cloud_gateway import Gateway, json_reply
 from encrypted import STATE, Encrypted
-from harness import peers
-from project_case import block, needs
+from harness import block, needs, peers
 
 TENANT = "11111111-0000-0000-0000-000000000000"
 

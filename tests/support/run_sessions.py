@@ -1,0 +1,20 @@
+#!/usr/bin/env python3
+"""A session fails for each expectation that does not hold."""
+import sys
+import unittest
+
+from harness import SOURCE, ProjectCase
+
+
+class Sessions(ProjectCase):
+    def test_each_expectation_can_fail(self):
+        start = "=== file a\none\ntwo\n=== case a\n=== env WORD=three\n=== run\n$ cat a; echo $WORD; exit 2\n"
+        for lines, code in [("? 2\none two three\n! four", 0), ("one", 1), ("? 2\nfour", 1), ("? 2\n! two", 1),
+                            ("? 2\n=== runs", 1), ("? 2\n=== case b", 1)]:
+            with self.subTest(lines):
+                self.write("a.session", f"{start}{lines}\n")
+                self.pravoc(SOURCE / "tests/support/sessions.py", "a.session", program=sys.executable, code=code)
+
+
+if __name__ == "__main__":
+    unittest.main()
