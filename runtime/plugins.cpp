@@ -26,11 +26,10 @@ namespace {
 // so the checksum of a package in which no file did change is remembered.
 std::string check_package(const install::InstalledProvider& provider, const std::vector<std::string>& hashes,
                           const std::string& cache_directory, const std::atomic<int>* stop) {
-  std::string fault;
-  const std::string hash =
-      install::cached_package_hash(provider.directory, provider.address.type, cache_directory, hashes, stop, fault);
-  if (!fault.empty()) return fault;
-  if (!install::has_hash(hashes, hash))
+  const auto hash =
+      install::cached_package_hash(provider.directory, provider.address.type, cache_directory, hashes, stop);
+  if (!hash) return hash.error();
+  if (!install::has_hash(hashes, *hash))
     return fmt::format("the files in `{}` do not match the checksums in `{}`", provider.directory,
                        install::kLockFileName);
   return {};
@@ -48,9 +47,8 @@ Environment without_inputs(const Environment& environment) {
 Plugins find_plugins(const std::string& directory, const Environment& environment, Dialect dialect) {
   Plugins plugins;
   std::vector<provider::PluginOptions>& out = plugins.found;
-  std::string fault;
   if (const std::string running = environment.get("TF_REATTACH_PROVIDERS"); !running.empty())
-    out = provider::parse_reattach(running, fault, dialect);
+    out = provider::parse_reattach(running, dialect).value_or({});
   SourceManager sources;
   Diagnostics diags;
   install::LockFile lock = install::read_lock_file(environment.resolve(directory), sources, diags);
@@ -158,10 +156,10 @@ class KeptSchemas : public SchemaSource {
     for (const provider::PluginOptions& plugin : plugins_->found) {
       if (plugin.address != address) continue;
       provider::FileCache cache(plugin.cache_directory, provider::kSchemas, plugin.executable);
-      std::string fault;
       std::shared_ptr<const provider::SchemaStore> store = cache.read_schemas();
       if (store == nullptr) store = load_deferred_schemas(plugin, cache);
-      return store == nullptr ? std::nullopt : provider::open_schemas(store, fault);
+      if (store == nullptr) return std::nullopt;
+      if (auto schemas = provider::open_schemas(store)) return std::move(*schemas);
     }
     // Before `init` it is not known which version will be installed, so nobody is held to the arguments of ours.
     return std::nullopt;

@@ -186,40 +186,32 @@ std::string format_journal_record(const JournalRecord& record) {
   PRAVOC_UNREACHABLE();
 }
 
-std::optional<JournalContents> parse_journal(std::string_view text, std::string& why) {
+std::expected<JournalContents, std::string> parse_journal(std::string_view text) {
   JournalContents out;
   size_t offset = 0;
   std::optional<std::string_view> line = next_line(text, offset);
   if (!line) {
     if (!has_line_after(text, 0)) return out;
-    why = "its first line is corrupt";
-    return std::nullopt;
+    return std::unexpected("its first line is corrupt");
   }
   uint64_t version = 0;
   bool good = parse_header(*line, out.header, version);
-  if (version > kJournalVersion) {
-    why = fmt::format("it has format version {}, but pravoc supports version {}", version, kJournalVersion);
-    return std::nullopt;
-  }
-  if (!good || version == 0 || out.header.lineage.empty()) {
-    why = "it does not start with a journal header";
-    return std::nullopt;
-  }
+  if (version > kJournalVersion)
+    return std::unexpected(
+        fmt::format("it has format version {}, but pravoc supports version {}", version, kJournalVersion));
+  if (!good || version == 0 || out.header.lineage.empty())
+    return std::unexpected("it does not start with a journal header");
   out.length = offset;
   while ((line = next_line(text, offset))) {
     JournalRecord record;
-    if (!parse_record(*line, record)) {
-      why = fmt::format("the record at byte {} is invalid", out.length);
-      return std::nullopt;
-    }
+    if (!parse_record(*line, record))
+      return std::unexpected(fmt::format("the record at byte {} is invalid", out.length));
     out.records.push_back(std::move(record));
     out.length = offset;
   }
   // What was cut off can only be the end.
-  if (has_line_after(text, offset)) {
-    why = fmt::format("the record at byte {} does not match its checksum", offset);
-    return std::nullopt;
-  }
+  if (has_line_after(text, offset))
+    return std::unexpected(fmt::format("the record at byte {} does not match its checksum", offset));
   return out;
 }
 
@@ -237,50 +229,35 @@ Journal::~Journal() {
   syncer_.join();
 }
 
-std::unique_ptr<Journal> Journal::create(const std::string& path, const JournalHeader& header, mode_t mode,
-                                         FileError& error) {
-  error = {};
+std::expected<std::unique_ptr<Journal>, FileError> Journal::create(const std::string& path, const JournalHeader& header,
+                                                                   mode_t mode) {
   LockableFile file(::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0600));
-  if (!file.valid()) {
-    error = failure("create", path, errno);
-    return nullptr;
-  }
+  if (!file.valid()) return std::unexpected(failure("create", path, errno));
   std::string text = format_journal_header(header);
   if (::fchmod(file.get(), mode) != 0 || !file.try_lock(LockMode::Exclusive) || !write_all(file.get(), text)) {
-    error = failure("write", path, errno);
+    FileError error = failure("write", path, errno);
     ::unlink(path.c_str());
-    return nullptr;
+    return std::unexpected(std::move(error));
   }
   return std::unique_ptr<Journal>(new Journal(path, std::move(file), text.size()));
 }
 
-std::unique_ptr<Journal> Journal::reopen(const std::string& path, size_t length, FileError& error) {
-  error = {};
+std::expected<std::unique_ptr<Journal>, FileError> Journal::reopen(const std::string& path, size_t length) {
   LockableFile file(::open(path.c_str(), O_RDWR | O_APPEND | O_CLOEXEC));
-  if (!file.valid()) {
-    error = failure("open", path, errno);
-    return nullptr;
-  }
-  if (!file.try_lock(LockMode::Exclusive)) {
-    error = failure("lock", path, EAGAIN);
-    return nullptr;
-  }
-  if (::ftruncate(file.get(), static_cast<off_t>(length)) != 0) {
-    error = failure("write", path, errno);
-    return nullptr;
-  }
+  if (!file.valid()) return std::unexpected(failure("open", path, errno));
+  if (!file.try_lock(LockMode::Exclusive)) return std::unexpected(failure("lock", path, EAGAIN));
+  if (::ftruncate(file.get(), static_cast<off_t>(length)) != 0) return std::unexpected(failure("write", path, errno));
   return std::unique_ptr<Journal>(new Journal(path, std::move(file), length));
 }
 
-bool Journal::append(const JournalRecord& record, FileError& error) {
-  error = {};
+std::expected<void, FileError> Journal::append(const JournalRecord& record) {
   std::string line = format_journal_record(record);
   // Half a record must not stand before the next one.
   auto cut = [&] { return ::ftruncate(file_.get(), static_cast<off_t>(size_)) == 0; };
   if ((torn_ && !cut()) || !write_all(file_.get(), line)) {
-    error = failure("write", path_, errno);
+    FileError error = failure("write", path_, errno);
     torn_ = !cut();
-    return false;
+    return std::unexpected(std::move(error));
   }
   torn_ = false;
   size_ += line.size();
@@ -297,7 +274,7 @@ bool Journal::append(const JournalRecord& record, FileError& error) {
   // It looks for itself whether more has come while it was at work; waking it up for each record would cost more than
   // the record.
   if (idle) changed_.notify_all();
-  return true;
+  return {};
 }
 
 void Journal::set_mirror(std::unique_ptr<JournalMirror> mirror) {
@@ -340,17 +317,19 @@ void Journal::sync_loop() {
     const std::string records = needs_mirror_ ? std::exchange(unsent_, {}) : std::string();
     syncing_ = true;
     lock.unlock();
-    bool good = ::fdatasync(fd) == 0 && (std::exchange(named, true) || sync_directory(directory_of(path_)));
-    FileError error;
-    if (!good) error.what = fmt::format("cannot flush `{}` to disk", path_);
-    good = good && (records.empty() || mirror_->upload(records, target, error));
+    std::expected<void, FileError> stored;
+    if (::fdatasync(fd) != 0 || (!std::exchange(named, true) && !sync_directory(directory_of(path_))))
+      stored = std::unexpected(FileError{EIO, fmt::format("cannot flush `{}` to disk", path_)});
+    else if (!records.empty())
+      stored = mirror_->upload(records, target);
     lock.lock();
     syncing_ = false;
-    if (!good) failure_ = std::move(error.what);
-    if (good)
+    if (stored) {
       synced_ = target;
-    else
+    } else {
+      failure_ = std::move(stored.error().what);
       failed_ = true;
+    }
     changed_.notify_all();
   }
 }
@@ -365,19 +344,21 @@ void Journal::remove() {
   ::unlink(path_.c_str());
 }
 
-std::optional<std::string> read_dead_journal(const std::string& path, bool& alive, FileError& error) {
+std::expected<std::optional<std::string>, FileError> read_dead_journal(const std::string& path, bool& alive) {
   alive = false;
-  error = {};
   LockableFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.valid()) {
-    if (errno != ENOENT && errno != ENOTDIR) error = failure("read", path, errno);
+    if (errno != ENOENT && errno != ENOTDIR) return std::unexpected(failure("read", path, errno));
     return std::nullopt;
   }
   if (!file.try_lock(LockMode::Shared)) {
     alive = true;
     return std::nullopt;
   }
-  return read_file(path, error);
+  std::expected<std::string, FileError> text = read_file(path);
+  if (text) return std::move(*text);
+  if (text.error().is_missing()) return std::nullopt;
+  return std::unexpected(std::move(text.error()));
 }
 
 }  // namespace pravo::runtime

@@ -7,6 +7,7 @@
 
 #include <condition_variable>
 #include <cstdint>
+#include <expected>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -64,16 +65,16 @@ struct JournalContents {
   size_t length = 0;  // bytes of what could be read; behind it is only what was cut off
 };
 
-// What is in a journal's text. Nothing, with the reason, when it is damaged. A text whose header was cut off is a
+// What is in a journal's text. The error says why it is damaged. A text whose header was cut off is a
 // journal in which nothing was begun: `header.lineage` is empty then.
-std::optional<JournalContents> parse_journal(std::string_view text, std::string& why);
+std::expected<JournalContents, std::string> parse_journal(std::string_view text);
 
 // A second copy of a journal, on another machine.
 class JournalMirror {
  public:
   virtual ~JournalMirror() = default;
-  // The records that end at `position` of the file. One call at a time. False, with the error: they are not stored.
-  virtual bool upload(std::string_view records, uint64_t position, FileError& error) = 0;
+  // The records that end at `position` of the file. One call at a time.
+  virtual std::expected<void, FileError> upload(std::string_view records, uint64_t position) = 0;
   // Whether it holds, or is about to hold, a record. For any thread.
   virtual bool has_begun() const = 0;
   // False once it has found that it lacks the permission, and drops what it is given. For any thread.
@@ -86,12 +87,11 @@ class JournalMirror {
 // All but wait_durable() is for one thread.
 class Journal {
  public:
-  // A new file with its header, which reaches the disk with the first record. Null, with the error, where it cannot be
-  // made or there is one already.
-  static std::unique_ptr<Journal> create(const std::string& path, const JournalHeader& header, mode_t mode,
-                                         FileError& error);
-  // Goes on with one that a dead run left, after `length` bytes. Null, with the error; EAGAIN: its run is alive.
-  static std::unique_ptr<Journal> reopen(const std::string& path, size_t length, FileError& error);
+  // A new file with its header, which reaches the disk with the first record. Fails if there is one already.
+  static std::expected<std::unique_ptr<Journal>, FileError> create(const std::string& path, const JournalHeader& header,
+                                                                   mode_t mode);
+  // Goes on with one that a dead run left, after `length` bytes. Fails with EAGAIN if its run is alive.
+  static std::expected<std::unique_ptr<Journal>, FileError> reopen(const std::string& path, size_t length);
   ~Journal();
   Journal(const Journal&) = delete;
   Journal& operator=(const Journal&) = delete;
@@ -99,14 +99,18 @@ class Journal {
   // Before the first append(). From then on a record is durable only when the mirror has it too.
   void set_mirror(std::unique_ptr<JournalMirror> mirror);
   // Before the first append(): stores the header in the mirror, where other runs can see it.
-  bool announce(FileError& error) { return mirror_ == nullptr || mirror_->upload({}, size_, error); }
+  std::expected<void, FileError> announce() {
+    if (mirror_ == nullptr) return {};
+    return mirror_->upload({}, size_);
+  }
   bool has_mirror() const { return mirror_ != nullptr && mirror_->is_working(); }
   // Waits until a mirror that has some records has all, so that it does not end in an intent whose result is known.
   void complete_mirror();
 
-  // Adds a record. It survives the end of the process, and soon that of the machine. False, with the error, when it
-  // is not in the file; then nothing of it is.
-  bool append(const JournalRecord& record, FileError& error);
+  // Adds a record. It survives the end of the process, and soon that of the machine. After a failure, nothing of it is
+  // in
+  // the file.
+  std::expected<void, FileError> append(const JournalRecord& record);
   // Where the last record ends, for wait_durable().
   uint64_t position() const { return size_; }
   // Waits until all up to there is on the disk. Those who wait at the same time share one fsync. False: it cannot be
@@ -144,8 +148,8 @@ class Journal {
   std::thread syncer_;
 };
 
-// The text of the journal file, after a look whether its run is alive. Nothing when there is none, its run is alive
-// (`alive`), or it cannot be read (`error`).
-std::optional<std::string> read_dead_journal(const std::string& path, bool& alive, FileError& error);
+// The text of the journal file, after a look whether its run is alive. Nothing if there is none, or its run is
+// alive (`alive`).
+std::expected<std::optional<std::string>, FileError> read_dead_journal(const std::string& path, bool& alive);
 
 }  // namespace pravo::runtime

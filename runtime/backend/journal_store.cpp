@@ -17,25 +17,27 @@ class LocalJournals final : public JournalStore {
  public:
   explicit LocalJournals(const StateStore& store) : store_(store) {}
 
-  std::vector<LeftJournal> find(bool /*whole*/, FileError& error) override {
+  std::expected<std::vector<LeftJournal>, FileError> find(bool /*whole*/) override {
     bool alive = false;
-    std::optional<std::string> text = read_dead_journal(journal_path(), alive, error);
-    if (error.code == EACCES) note_unreadable(std::exchange(error, {}).what);
-    if (!text && !alive) return {};
-    return {{journal_path(), alive, std::move(text).value_or("")}};
+    auto text = read_dead_journal(journal_path(), alive);
+    if (!text && text.error().code != EACCES) return std::unexpected(text.error());
+    if (!text) note_unreadable(text.error().what);
+    if (!text || (!*text && !alive)) return {};
+    return std::vector<LeftJournal>{{journal_path(), alive, std::move(*text).value_or("")}};
   }
 
   std::string pending() override { return ::access(journal_path().c_str(), F_OK) == 0 ? journal_path() : ""; }
 
-  std::unique_ptr<Journal> create(const JournalHeader& header, FileError& error, Diagnostics& /*diags*/) override {
+  std::expected<std::unique_ptr<Journal>, FileError> create(const JournalHeader& header,
+                                                            Diagnostics& /*diags*/) override {
     std::error_code ignored;  // Journal::create() reports it
     std::filesystem::create_directories(directory_of(journal_path()), ignored);
-    return Journal::create(journal_path(), header, files().mode, error);
+    return Journal::create(journal_path(), header, files().mode);
   }
 
-  std::unique_ptr<Journal> reopen(const LeftJournal& journal, size_t length, FileError& error) override {
+  std::expected<std::unique_ptr<Journal>, FileError> reopen(const LeftJournal& journal, size_t length) override {
     remove_unfinished(unconfirmed_name());
-    return Journal::reopen(journal.name, length, error);
+    return Journal::reopen(journal.name, length);
   }
 
   std::string how_to_discard(const LeftJournal& journal) const override {
@@ -43,11 +45,11 @@ class LocalJournals final : public JournalStore {
   }
 
   std::string unconfirmed_name() const override { return files().prefix + ".unconfirmed"; }
-  std::vector<UnconfirmedObject> unconfirmed(FileError& error) override {
-    return read_unconfirmed(unconfirmed_name(), error);
+  std::expected<std::vector<UnconfirmedObject>, FileError> unconfirmed() override {
+    return read_unconfirmed(unconfirmed_name());
   }
-  bool set_unconfirmed(const std::vector<UnconfirmedObject>& objects, FileError& error) override {
-    return write_unconfirmed(unconfirmed_name(), objects, files().mode, error);
+  std::expected<void, FileError> set_unconfirmed(const std::vector<UnconfirmedObject>& objects) override {
+    return write_unconfirmed(unconfirmed_name(), objects, files().mode);
   }
 
  private:
@@ -61,13 +63,14 @@ class LocalJournals final : public JournalStore {
 
 std::unique_ptr<JournalStore> local_journals(const StateStore& store) { return std::make_unique<LocalJournals>(store); }
 
-bool add_unconfirmed(JournalStore& store, const std::vector<UnconfirmedObject>& objects, FileError& error) {
-  std::vector<UnconfirmedObject> known = store.unconfirmed(error);
-  if (error.code != 0) return false;
-  const size_t before = known.size();
+std::expected<void, FileError> add_unconfirmed(JournalStore& store, const std::vector<UnconfirmedObject>& objects) {
+  auto known = store.unconfirmed();
+  if (!known) return std::unexpected(known.error());
+  const size_t before = known->size();
   for (const UnconfirmedObject& object : objects)
-    if (std::ranges::count(known, object.key(), &UnconfirmedObject::key) == 0) known.push_back(object);
-  return known.size() == before || store.set_unconfirmed(known, error);
+    if (!std::ranges::contains(*known, object.key(), &UnconfirmedObject::key)) known->push_back(object);
+  if (known->size() == before) return {};
+  return store.set_unconfirmed(*known);
 }
 
 }  // namespace pravo::runtime

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <expected>
 #include <memory>
 #include <string>
 #include <utility>
@@ -26,16 +27,17 @@ class JournalStore {
   virtual ~JournalStore() = default;
 
   // As of the last read of the state, the oldest first. `whole`: false leaves out the texts, which may take requests.
-  virtual std::vector<LeftJournal> find(bool whole, FileError& error) = 0;
+  virtual std::expected<std::vector<LeftJournal>, FileError> find(bool whole) = 0;
   // Before find(). Watches the lease of a journal whose run may be alive, and that of a live one until `deadline`. True
   // if it has waited: the state must then be read again, and this be called again.
   virtual bool await_leases(std::chrono::steady_clock::time_point /*deadline*/) { return false; }
   // The name of a journal that nobody has recovered; empty if there is none.
   virtual std::string pending() = 0;
   // As Journal::create(). Warnings go to `diags`.
-  virtual std::unique_ptr<Journal> create(const JournalHeader& header, FileError& error, Diagnostics& diags) = 0;
+  virtual std::expected<std::unique_ptr<Journal>, FileError> create(const JournalHeader& header,
+                                                                    Diagnostics& diags) = 0;
   // As Journal::reopen().
-  virtual std::unique_ptr<Journal> reopen(const LeftJournal& journal, size_t length, FileError& error) = 0;
+  virtual std::expected<std::unique_ptr<Journal>, FileError> reopen(const LeftJournal& journal, size_t length) = 0;
   // Warns of what went wrong in the background.
   virtual void report(Diagnostics& /*diags*/) {}
   // Why find() and unconfirmed() have left something out since the last call: this user may not read it.
@@ -46,8 +48,8 @@ class JournalStore {
   // Whether other users of a remote state cannot see what is stored here.
   virtual bool is_only_local() { return false; }
   virtual std::string unconfirmed_name() const = 0;
-  virtual std::vector<UnconfirmedObject> unconfirmed(FileError& error) = 0;
-  virtual bool set_unconfirmed(const std::vector<UnconfirmedObject>& objects, FileError& error) = 0;
+  virtual std::expected<std::vector<UnconfirmedObject>, FileError> unconfirmed() = 0;
+  virtual std::expected<void, FileError> set_unconfirmed(const std::vector<UnconfirmedObject>& objects) = 0;
 
  protected:
   void note_unreadable(std::string why) { unreadable_.push_back(std::move(why)); }
@@ -59,7 +61,7 @@ class JournalStore {
 // Files beside a state, as its local_files() say. The store must have some, and outlive the result.
 std::unique_ptr<JournalStore> local_journals(const StateStore& store);
 
-// Adds those that are not there yet. False, with the error, if they are not stored.
-bool add_unconfirmed(JournalStore& store, const std::vector<UnconfirmedObject>& objects, FileError& error);
+// Adds those that are not there yet.
+std::expected<void, FileError> add_unconfirmed(JournalStore& store, const std::vector<UnconfirmedObject>& objects);
 
 }  // namespace pravo::runtime

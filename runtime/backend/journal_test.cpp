@@ -59,10 +59,7 @@ std::string state_text(std::string_view resources, unsigned serial = 1, std::str
                      resources);
 }
 
-std::string slurp(const std::string& path) {
-  FileError error;
-  return read_file(path, error).value_or("(none)");
-}
+std::string slurp(const std::string& path) { return read_file(path).value_or("(none)"); }
 
 std::string ids(const Diagnostics& diags) {
   std::string out;
@@ -101,8 +98,7 @@ TEST_CASE("a journal is read as it was written; what was cut off is no record") 
        {intent("t.a[\"x y\"]"), result("a", R"({"id":"1"})"), intent("t.b", Action::Delete, "0123abcd"),
         result("b", "", Action::Delete), checkpoint("e")})
     text += format_journal_record(record);
-  std::string why;
-  std::optional<JournalContents> read = parse_journal(text, why);
+  const auto read = parse_journal(text);
   REQUIRE(read.has_value());
   CHECK(read->header.digest == "d");
   CHECK(read->header.who == "me@here");
@@ -117,7 +113,7 @@ TEST_CASE("a journal is read as it was written; what was cut off is no record") 
   // Wherever it is cut, what stands before is read.
   size_t most = 0;
   for (size_t length = 0; length < text.size(); ++length) {
-    std::optional<JournalContents> part = parse_journal(std::string_view(text).substr(0, length), why);
+    const auto part = parse_journal(std::string_view(text).substr(0, length));
     REQUIRE(part.has_value());
     CHECK(part->records.size() >= most);
     CHECK(part->records.size() < 5);
@@ -130,31 +126,27 @@ TEST_CASE("a journal is read as it was written; what was cut off is no record") 
 TEST_CASE("damage before the end is found") {
   std::string text =
       format_journal_header(header()) + format_journal_record(intent("t.a")) + format_journal_record(intent("t.b"));
-  std::string why;
   for (size_t at : {size_t{3}, text.find("t.a")}) {
     std::string damaged = text;
     damaged[at] ^= 1;
-    why.clear();
-    CHECK_FALSE(parse_journal(damaged, why).has_value());
+    const std::string why = parse_journal(damaged).error_or("");
     CHECK((why.find("corrupt") != std::string::npos || why.find("checksum") != std::string::npos));
   }
-  CHECK(parse_journal("nonsense", why).has_value());                                  // a header that was cut off
-  CHECK_FALSE(parse_journal(format_journal_record(intent("t.a")), why).has_value());  // a record in its place
+  CHECK(parse_journal("nonsense").has_value());                                  // a header that was cut off
+  CHECK_FALSE(parse_journal(format_journal_record(intent("t.a"))).has_value());  // a record in its place
 }
 
 TEST_CASE("a journal that is written is locked, durable on request, and there but once") {
   TempDirectory dir;
-  FileError error;
   std::string path = dir.file("s.journal");
   {
-    std::unique_ptr<Journal> journal = Journal::create(path, header(), 0640, error);
+    std::unique_ptr<Journal> journal = Journal::create(path, header(), 0640).value();
     REQUIRE(journal != nullptr);
     struct stat info {};
     REQUIRE(::stat(path.c_str(), &info) == 0);
     CHECK((info.st_mode & 0777) == 0640);
-    CHECK(Journal::create(path, header(), 0600, error) == nullptr);
-    CHECK(error.code == EEXIST);
-    CHECK(journal->append(intent("t.a"), error));
+    CHECK(Journal::create(path, header(), 0600).error_or({}).code == EEXIST);
+    CHECK(journal->append(intent("t.a")).has_value());
     std::vector<std::thread> waiting;
     std::atomic<int> good = 0;
     for (int i = 0; i < 4; ++i)
@@ -162,22 +154,21 @@ TEST_CASE("a journal that is written is locked, durable on request, and there bu
     for (std::thread& thread : waiting) thread.join();
     CHECK(good == 4);
     bool alive = false;
-    CHECK_FALSE(read_dead_journal(path, alive, error).has_value());
+    CHECK_FALSE(read_dead_journal(path, alive).value().has_value());
     CHECK(alive);
-    CHECK(Journal::reopen(path, 10, error) == nullptr);
+    CHECK(Journal::reopen(path, 10).error_or({}).code == EAGAIN);
   }
   bool alive = true;
-  std::optional<std::string> text = read_dead_journal(path, alive, error);
+  std::optional<std::string> text = read_dead_journal(path, alive).value();
   REQUIRE(text.has_value());
   CHECK_FALSE(alive);
-  std::string why;
-  std::optional<JournalContents> read = parse_journal(*text, why);
+  const auto read = parse_journal(*text);
   REQUIRE(read.has_value());
   CHECK(read->records.size() == 1);
-  std::unique_ptr<Journal> again = Journal::reopen(path, read->length, error);
+  std::unique_ptr<Journal> again = Journal::reopen(path, read->length).value();
   REQUIRE(again != nullptr);
-  CHECK(again->append(intent("t.b"), error));
-  CHECK(parse_journal(slurp(path), why)->records.size() == 2);
+  CHECK(again->append(intent("t.b")).has_value());
+  CHECK(parse_journal(slurp(path))->records.size() == 2);
   again->remove();
   CHECK_FALSE(fs::exists(path));
 }
@@ -227,17 +218,16 @@ TEST_CASE("a journal of a run that found no state gives the new one its lineage"
 TEST_CASE("a checkpoint is uploaded only with a record that can be recovered") {
   struct Mirror : JournalMirror {
     std::string uploaded;
-    bool upload(std::string_view records, uint64_t /*position*/, FileError& /*error*/) override {
+    std::expected<void, FileError> upload(std::string_view records, uint64_t /*position*/) override {
       uploaded += records;
-      return true;
+      return {};
     }
     bool has_begun() const override { return !uploaded.empty(); }
     bool is_working() const override { return true; }
     void remove() override {}
   };
   const TempDirectory directory;
-  FileError error;
-  const std::unique_ptr<Journal> journal = Journal::create(directory.file("journal"), header(), 0600, error);
+  const std::unique_ptr<Journal> journal = Journal::create(directory.file("journal"), header(), 0600).value();
   REQUIRE(journal != nullptr);
   auto owned = std::make_unique<Mirror>();
   const Mirror& mirror = *owned;
@@ -245,7 +235,7 @@ TEST_CASE("a checkpoint is uploaded only with a record that can be recovered") {
   std::string all;
   auto append = [&](const JournalRecord& record) {
     all += format_journal_record(record);
-    REQUIRE(journal->append(record, error));
+    REQUIRE(journal->append(record).has_value());
     REQUIRE(journal->wait_durable(journal->position()));
   };
   append(checkpoint("d"));
@@ -366,12 +356,11 @@ TEST_CASE("a damaged journal keeps everything from starting; one in which nothin
 
 TEST_CASE("objects that may exist are kept once each") {
   TempDirectory dir;
-  FileError error;
   std::string path = dir.file("s.unconfirmed");
   UnconfirmedObject a{"t.a[\"k\"]", "2025", "me@here", "l"};
   UnconfirmedObject b{"t.b", "2025", "me@here", "l"};
   const StateBackend backend = local_backend({dir.file("s"), "", ""});
-  CHECK(add_unconfirmed(*local_journals(*backend.store), {a}, error));
-  CHECK(add_unconfirmed(*local_journals(*backend.store), {a, b}, error));
-  CHECK(read_unconfirmed(path, error) == std::vector<UnconfirmedObject>{a, b});
+  CHECK(add_unconfirmed(*local_journals(*backend.store), {a}).has_value());
+  CHECK(add_unconfirmed(*local_journals(*backend.store), {a, b}).has_value());
+  CHECK(read_unconfirmed(path).value() == std::vector<UnconfirmedObject>{a, b});
 }

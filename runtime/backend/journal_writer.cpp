@@ -158,9 +158,12 @@ class JournalWriter : public StateWriter {
  private:
   // Of two runs that no lock keeps apart, each shows its journal before it looks for another, so one sees the other.
   bool begin_journal(bool is_announced, Diagnostics& diags) {
-    FileError error;
-    journal_ = file_.begin_journal(error, &diags);
-    if (journal_ != nullptr && (!is_announced || journal_->announce(error))) return true;
+    const auto begun = file_.begin_journal(diags).and_then([&](std::unique_ptr<Journal> journal) {
+      journal_ = std::move(journal);
+      return is_announced ? journal_->announce() : std::expected<void, FileError>();
+    });
+    if (begun) return true;
+    const FileError& error = begun.error();
     auto report = diags.emit({}, diag::JournalWriteFailed, error.what);
     report.note({}, "nothing was changed");
     if (file_.is_remote() && (error.code == EROFS || error.code == EACCES))
@@ -199,10 +202,10 @@ class JournalWriter : public StateWriter {
   }
 
   bool append(const JournalRecord& record, Diagnostics& diags) {
-    FileError error;
-    if (journal_->append(record, error)) return true;
+    const auto appended = journal_->append(record);
+    if (appended) return true;
     // Once is enough: on a full disk every result that is still to come has the same fate.
-    if (!std::exchange(failed_, true)) diags.emit({}, diag::JournalWriteFailed, error.what);
+    if (!std::exchange(failed_, true)) diags.emit({}, diag::JournalWriteFailed, appended.error().what);
     return false;
   }
 
@@ -220,16 +223,15 @@ class JournalWriter : public StateWriter {
       std::string path = environment_.resolve(fmt::format("{}errored.{}", directory, suffix));
       for (unsigned i = 2; ::access(path.c_str(), F_OK) == 0; ++i)
         path = environment_.resolve(fmt::format("{}errored-{}.{}", directory, i, suffix));
-      FileError error;
-      if (write_file_atomic(path, *stored, WriteOptions(), error)) {
+      const auto written = write_file_atomic(path, *stored);
+      if (written) {
         // Whoever puts it in the place of the state has everything that the journal has.
         if (journal_ != nullptr) {
           JournalRecord record;
           record.kind = JournalRecord::Kind::Checkpoint;
           record.serial = state.serial + 1;
           record.digest = sha256_hex(text);
-          FileError ignored;
-          journal_->append(record, ignored);
+          std::ignore = journal_->append(record);
         }
         const bool has_successor = std::ranges::any_of(diags.all(), [](const Diagnostic& d) {
           return d.kind == diag::StateReplaced.kind || d.kind == diag::StateLockLost.kind;
@@ -241,7 +243,7 @@ class JournalWriter : public StateWriter {
               "directory recovers the journal");
         return;
       }
-      if (first_error.empty()) first_error = error.what;
+      if (first_error.empty()) first_error = written.error().what;
     }
     auto report = diags.emit({}, diag::StateWriteFailed, first_error);
     if (journal_ != nullptr)

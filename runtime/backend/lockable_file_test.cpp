@@ -54,13 +54,12 @@ TEST_CASE("a starting child does not keep the lock of a state") {
 TEST_CASE("a starting child does not keep a journal alive") {
   const testing::TempDirectory directory;
   const std::string path = directory.file("journal");
-  FileError error;
-  std::unique_ptr<Journal> journal = Journal::create(path, {}, 0600, error);
+  std::unique_ptr<Journal> journal = Journal::create(path, {}, 0600).value();
   REQUIRE(journal != nullptr);
   const StartingChild child;
   journal.reset();
   bool alive = true;
-  CHECK(read_dead_journal(path, alive, error).has_value());
+  CHECK(read_dead_journal(path, alive).value().has_value());
   CHECK_FALSE(alive);
 }
 

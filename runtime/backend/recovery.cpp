@@ -111,28 +111,27 @@ class Notes {
   size_t count_ = 0;
 };
 
-// Puts the results into a state. What it has already is left alone. Nothing, with the reason, when one is damaged.
+// Puts the results into a state. What it has already is left alone.
 class Replay {
  public:
   Replay(const StateCodec& codec, State& state, const Results& results)
       : codec_(codec), state_(state), results_(results) {}
 
-  bool read(std::string& why) {
+  // The error says why a result is damaged.
+  std::expected<void, std::string> read() {
     std::vector<std::string_view> texts;
     for (const auto& [address, record] : results_)
       if (!record->resource.empty()) texts.push_back(record->resource);
-    std::optional<State> recorded = codec_.decode_instances(texts, why);
-    if (!recorded) return false;
+    std::expected<State, std::string> recorded = codec_.decode_instances(texts);
+    if (!recorded) return std::unexpected(recorded.error());
     recorded_ = std::move(*recorded);
     for (const auto& [address, record] : results_) {
       std::optional<InstanceAddress> where = codec_.addresses().parse_instance(address);
-      if (!where || (!record->resource.empty() && recorded_.find(*where) == nullptr)) {
-        why = fmt::format("its record of `{}` is invalid", address);
-        return false;
-      }
+      if (!where || (!record->resource.empty() && recorded_.find(*where) == nullptr))
+        return std::unexpected(fmt::format("its record of `{}` is invalid", address));
       if (!has(*where)) missing_.emplace_back(std::move(*where), record);
     }
-    return true;
+    return {};
   }
 
   // For a state that somebody else has written since. Nothing is added to it: only a plan can tell that an object was
@@ -224,44 +223,45 @@ class Replay {
 
 }  // namespace
 
-bool StateManager::open_record(std::string& record, std::string& why) const {
-  if (record.empty() || (backend_.cipher == nullptr && !looks_encrypted(record))) return true;
+std::expected<void, std::string> StateManager::open_record(std::string& record) const {
+  if (record.empty() || (backend_.cipher == nullptr && !looks_encrypted(record))) return {};
   Result<Cipher::Opened> opened = backend_.cipher != nullptr
                                       ? backend_.cipher->open(record)
                                       : fail(EvalErrorKind::Value, "no encryption is configured");
-  if (opened.ok())
-    record = std::move(opened->text);
-  else
-    why = "it cannot be decrypted: " + opened.error().message;
-  return opened.ok();
+  if (!opened.ok()) return std::unexpected("it cannot be decrypted: " + opened.error().message);
+  record = std::move(opened->text);
+  return {};
 }
 
-std::optional<JournalContents> StateManager::open_journal(std::string_view text, std::string& why) const {
-  std::optional<JournalContents> journal = parse_journal(text, why);
+std::expected<JournalContents, std::string> StateManager::open_journal(std::string_view text) const {
+  std::expected<JournalContents, std::string> journal = parse_journal(text);
   for (size_t i = 0; journal && i < journal->records.size(); ++i)
-    if (!open_record(journal->records[i].resource, why)) return std::nullopt;
+    if (const auto opened = open_record(journal->records[i].resource); !opened) return std::unexpected(opened.error());
   return journal;
 }
 
 std::unique_ptr<Journal> StateManager::journal_within(const State& state) {
   if (!has_journal()) return nullptr;
-  FileError error;
-  std::string why;
-  const std::vector<LeftJournal> left = journals_->find(true, error);
-  std::optional<JournalContents> journal = left.size() == 1 ? open_journal(left[0].text, why) : std::nullopt;
+  const std::vector<LeftJournal> left = journals_->find(true).value_or({});
+  if (left.size() != 1) return nullptr;
+  const auto journal = open_journal(left[0].text);
   if (!journal || journal->header.lineage.empty()) return nullptr;
   Results results = last_results(*journal, 0);
   State compared = state.clone();
   Replay replay(codec(), compared, results);
-  if (!replay.read(why) || !replay.missing().empty()) return nullptr;
-  return journals_->reopen(left[0], journal->length, error);
+  if (!replay.read() || !replay.missing().empty()) return nullptr;
+  return journals_->reopen(left[0], journal->length).value_or(nullptr);
 }
 
 bool StateManager::recover(State& state, Recovery recovery, std::vector<UnconfirmedObject>& unconfirmed,
                            Diagnostics& diags) {
   if (!has_journal() || recovery == Recovery::Needless) return true;
-  FileError error;
-  const std::vector<LeftJournal> journals = journals_->find(recovery != Recovery::None, error);
+  const auto found = journals_->find(recovery != Recovery::None);
+  if (!found) {
+    diags.emit({}, diag::StateUnreadable, found.error().what);
+    return recovery == Recovery::None;
+  }
+  const std::vector<LeftJournal>& journals = *found;
   if (const auto alive = std::ranges::find_if(journals, &LeftJournal::alive); alive != journals.end()) {
     // Only who went past the lock of the state comes here, or has another lock than that run, or none.
     if (recovery != Recovery::Written && (!lock_deadline_ || alive->run.id.empty())) return true;
@@ -271,10 +271,6 @@ bool StateManager::recover(State& state, Recovery recovery, std::vector<Unconfir
     note_holder(report, alive->run);
     report.note({}, fmt::format("that run is writing `{}`", alive->name));
     return false;
-  }
-  if (error.code != 0) {
-    diags.emit({}, diag::StateUnreadable, error.what);
-    return recovery == Recovery::None;
   }
   if (recovery == Recovery::None) {
     for (const LeftJournal& left : journals) diags.emit({}, diag::JournalLeft, left.name);
@@ -291,11 +287,9 @@ bool StateManager::recover(State& state, Recovery recovery, std::vector<Unconfir
 // `unwritten` gets the unconfirmed objects that are not stored, since the recovery is not.
 bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery recovery,
                                 std::vector<UnconfirmedObject>& unwritten, Diagnostics& diags) {
-  FileError error;
-  std::string why;
-  std::optional<JournalContents> journal = open_journal(left.text, why);
+  std::expected<JournalContents, std::string> journal = open_journal(left.text);
   if (!journal) {
-    diags.emit({}, diag::JournalDamaged, left.name, why);
+    diags.emit({}, diag::JournalDamaged, left.name, journal.error());
     return false;
   }
   // Killed before anything was begun.
@@ -311,8 +305,8 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
   if (!known) start = same_lineage ? first_unseen(*journal, state.serial) : 0;
   Results results = last_results(*journal, start);
   Replay replay(codec(), state, results);
-  if (!replay.read(why)) {
-    diags.emit({}, diag::JournalDamaged, left.name, why);
+  if (const auto read = replay.read(); !read) {
+    diags.emit({}, diag::JournalDamaged, left.name, read.error());
     return false;
   }
   std::vector<const JournalRecord*> open = open_intents(*journal);
@@ -391,8 +385,9 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
     notes.end();
   }
   if (recovery == Recovery::Written) {
-    if (add_unconfirmed(*journals_, beside, error)) return record_recovery(state, left, *journal, changed, diags);
-    diags.emit({}, diag::StateWriteFailed, error.what);
+    const auto added = add_unconfirmed(*journals_, beside);
+    if (added) return record_recovery(state, left, *journal, changed, diags);
+    diags.emit({}, diag::StateWriteFailed, added.error().what);
     return false;
   }
   // As it will be written, so that a plan that is saved now can be applied then.
@@ -408,16 +403,16 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
 // Each step may be the last one of a run that is killed, too: the journal goes when all else is on the disk.
 bool StateManager::record_recovery(State& state, const LeftJournal& left, const JournalContents& journal, bool changed,
                                    Diagnostics& diags) {
-  FileError error;
-  std::unique_ptr<Journal> file = journals_->reopen(left, journal.length, error);
+  auto reopened = journals_->reopen(left, journal.length);
   std::vector<UnconfirmedObject> unconfirmed;
   for (const JournalRecord* intent : open_intents(journal))
     if (intent->action == Action::Create)
       unconfirmed.push_back({intent->address, intent->time, journal.header.who, state.lineage, "", intent->name});
-  if (file == nullptr || !add_unconfirmed(*journals_, unconfirmed, error)) {
-    diags.emit({}, diag::StateWriteFailed, error.what);
+  if (const auto added = reopened.and_then([&](auto&) { return add_unconfirmed(*journals_, unconfirmed); }); !added) {
+    diags.emit({}, diag::StateWriteFailed, added.error().what);
     return false;
   }
+  const std::unique_ptr<Journal> file = std::move(*reopened);
   carry(unconfirmed);
   if (changed) {
     NoSchemas schemas;

@@ -170,7 +170,7 @@ std::optional<State> StateManager::read(Diagnostics& diags, Recovery recovery,
   return state;
 }
 
-std::unique_ptr<Journal> StateManager::begin_journal(FileError& error, Diagnostics* warnings) {
+std::expected<std::unique_ptr<Journal>, FileError> StateManager::begin_journal(Diagnostics& warnings) {
   if (lineage_.empty()) lineage_ = new_uuid();
   JournalHeader header;
   header.lineage = lineage_;
@@ -179,8 +179,7 @@ std::unique_ptr<Journal> StateManager::begin_journal(FileError& error, Diagnosti
   header.who = user_at_host();
   header.job = backend_.job;
   header.begun = format_utc(std::chrono::system_clock::now());
-  Diagnostics ignored;
-  return journals_->create(header, error, warnings == nullptr ? ignored : *warnings);
+  return journals_->create(header, warnings);
 }
 
 void StateManager::report_journal_warnings(Diagnostics& diags) {
@@ -220,7 +219,6 @@ bool StateManager::write(State& state, StateSchemas& schemas, bool changed, Diag
   record.kind = JournalRecord::Kind::Checkpoint;
   record.serial = state.serial;
   // Without these records a recovery finds out all the same that the state has everything; it only takes longer.
-  FileError ignored;
   auto text = [&](TextSink file) {
     Sha256 hash;
     codec().encode(state, schemas, [&](std::string_view part) {
@@ -229,7 +227,7 @@ bool StateManager::write(State& state, StateSchemas& schemas, bool changed, Diag
     });
     record.digest = hash.finish_hex();
     if (journal == nullptr) return record.digest;
-    journal->append(record, ignored);
+    std::ignore = journal->append(record);
     journal->complete_mirror();
     return record.digest;
   };
@@ -238,7 +236,7 @@ bool StateManager::write(State& state, StateSchemas& schemas, bool changed, Diag
     return false;
   }
   record.stored = true;
-  if (journal != nullptr) journal->append(record, ignored);
+  if (journal != nullptr) std::ignore = journal->append(record);
   backup_written_ |= !only_logs;
   outdated_ = false;
   log_ = state.transactions;

@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -62,8 +63,8 @@ class StateManager {
   // recovered. False, after a diagnostic, when it is not on the disk. `journal` is that of this run, if it has one.
   bool write(State& state, StateSchemas& schemas, bool changed, Diagnostics& diags, Journal* journal = nullptr);
 
-  // Starts the journal of a run that builds on the state as it was read. Null, with the error, where there can be none.
-  std::unique_ptr<Journal> begin_journal(FileError& error, Diagnostics* warnings = nullptr);
+  // Starts the journal of a run that builds on the state as it was read.
+  std::expected<std::unique_ptr<Journal>, FileError> begin_journal(Diagnostics& warnings);
 
   // Writes a state that comes from elsewhere with its own lineage and serial; the serial is one more where it takes the
   // place of a state with other contents, which becomes the backup. Returns as write() does. `journal` as for write().
@@ -127,8 +128,8 @@ class StateManager {
  private:
   std::optional<State> read_stored(Diagnostics& diags);
   bool store(StateStore::Contents contents, const std::string* previous, Diagnostics& diags);
-  std::optional<JournalContents> open_journal(std::string_view text, std::string& why) const;
-  bool open_record(std::string& record, std::string& why) const;
+  std::expected<JournalContents, std::string> open_journal(std::string_view text) const;
+  std::expected<void, std::string> open_record(std::string& record) const;
   bool recover(State& state, Recovery recovery, std::vector<UnconfirmedObject>& unconfirmed, Diagnostics& diags);
   bool recover_from(const LeftJournal& left, State& state, Recovery recovery, std::vector<UnconfirmedObject>& unwritten,
                     Diagnostics& diags);
@@ -136,7 +137,7 @@ class StateManager {
                        Diagnostics& diags);
   std::vector<UnconfirmedObject> unconfirmed_of(State& state, const std::vector<UnconfirmedObject>& unwritten,
                                                 Diagnostics& diags);
-  std::vector<UnconfirmedObject> all_unconfirmed(FileError& error);
+  std::expected<std::vector<UnconfirmedObject>, FileError> all_unconfirmed();
   // If the backend stores nothing beside the state, the next write includes them.
   void carry(const std::vector<UnconfirmedObject>& objects);
   ImportCandidate import_candidate(UnconfirmedObject object) const;

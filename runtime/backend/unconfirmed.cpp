@@ -83,19 +83,19 @@ std::string format_unconfirmed(const std::vector<UnconfirmedObject>& objects) {
   return text;
 }
 
-std::vector<UnconfirmedObject> read_unconfirmed(const std::string& path, FileError& error) {
-  const std::optional<std::string> text = read_file(path, error);
+std::expected<std::vector<UnconfirmedObject>, FileError> read_unconfirmed(const std::string& path) {
+  const std::expected<std::string, FileError> text = read_file_or_empty(path);
   // A place that cannot be is no place where anything was kept.
-  if (error.code == ENOTDIR) error = {};
-  return parse_unconfirmed(text.value_or(""));
+  if (!text && text.error().code == ENOTDIR) return {};
+  return text.transform(parse_unconfirmed);
 }
 
-bool write_unconfirmed(const std::string& path, const std::vector<UnconfirmedObject>& objects, mode_t new_mode,
-                       FileError& error) {
-  if (objects.empty() && (::unlink(path.c_str()) == 0 || errno == ENOENT)) return true;
+std::expected<void, FileError> write_unconfirmed(const std::string& path, const std::vector<UnconfirmedObject>& objects,
+                                                 mode_t new_mode) {
+  if (objects.empty() && (::unlink(path.c_str()) == 0 || errno == ENOENT)) return {};
   WriteOptions options;
   options.new_mode = new_mode;
-  return write_file_atomic(path, format_unconfirmed(objects), options, error);
+  return write_file_atomic(path, format_unconfirmed(objects), options);
 }
 
 }  // namespace pravo::runtime

@@ -3,6 +3,7 @@
 // each, until a plan settles them or a user dismisses them.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <vector>
@@ -48,9 +49,9 @@ std::vector<UnconfirmedObject> parse_unconfirmed(std::string_view text);
 std::string format_unconfirmed(const std::vector<UnconfirmedObject>& objects);
 
 // None where there is no such file.
-std::vector<UnconfirmedObject> read_unconfirmed(const std::string& path, FileError& error);
-// Without objects the file is removed. False, with the error, when they are not on the disk.
-bool write_unconfirmed(const std::string& path, const std::vector<UnconfirmedObject>& objects, mode_t new_mode,
-                       FileError& error);
+std::expected<std::vector<UnconfirmedObject>, FileError> read_unconfirmed(const std::string& path);
+// Without objects the file is removed.
+std::expected<void, FileError> write_unconfirmed(const std::string& path, const std::vector<UnconfirmedObject>& objects,
+                                                 mode_t new_mode);
 
 }  // namespace pravo::runtime

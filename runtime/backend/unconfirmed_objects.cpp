@@ -17,11 +17,16 @@ void add_new(const std::vector<UnconfirmedObject>& objects, std::vector<Unconfir
     if (std::ranges::count(out, object.key(), &UnconfirmedObject::key) == 0) out.push_back(object);
 }
 
+bool is_written(const std::expected<void, FileError>& result, Diagnostics& diags) {
+  if (!result) diags.emit({}, diag::StateWriteFailed, result.error().what);
+  return result.has_value();
+}
+
 }  // namespace
 
-std::vector<UnconfirmedObject> StateManager::all_unconfirmed(FileError& error) {
-  std::vector<UnconfirmedObject> objects = journals_->unconfirmed(error);
-  add_new(carried_, objects);
+std::expected<std::vector<UnconfirmedObject>, FileError> StateManager::all_unconfirmed() {
+  auto objects = journals_->unconfirmed();
+  if (objects) add_new(carried_, *objects);
   return objects;
 }
 
@@ -51,9 +56,9 @@ void StateManager::report_unconfirmed(const UnconfirmedObject& object, const Sta
 std::vector<UnconfirmedObject> StateManager::unconfirmed_of(State& state,
                                                             const std::vector<UnconfirmedObject>& unwritten,
                                                             Diagnostics& diags) {
-  FileError error;
-  std::vector<UnconfirmedObject> objects = all_unconfirmed(error);
-  if (error.code != 0) diags.emit({}, diag::StateUnreadable, error.what);
+  auto all = all_unconfirmed();
+  if (!all) diags.emit({}, diag::StateUnreadable, all.error().what);
+  std::vector<UnconfirmedObject> objects = std::move(all).value_or(carried_);
   // The run that was to write the first state was killed: the next one is the state that these belong to.
   if (state.lineage.empty() && !objects.empty()) state.lineage = lineage_ = objects.back().lineage;
   add_new(unwritten, objects);
@@ -64,11 +69,10 @@ std::vector<UnconfirmedObject> StateManager::unconfirmed_of(State& state,
 // A record that cannot be read, as after a change of keys, leaves the warning.
 ImportCandidate StateManager::import_candidate(UnconfirmedObject object) const {
   std::string record = object.record;
-  std::string why;
   const std::optional<InstanceAddress> where = codec().addresses().parse_instance(object.address);
   ImportCandidate out{std::move(object)};
-  if (record.empty() || !where || !open_record(record, why)) return out;
-  const std::optional<State> recorded = codec().decode_instances({record}, why);
+  if (record.empty() || !where || !open_record(record)) return out;
+  const auto recorded = codec().decode_instances({record});
   const StateInstance* instance = recorded ? recorded->find(*where) : nullptr;
   if (instance != nullptr && instance->current) out.recorded = *recorded->find(where->resource);
   return out;
@@ -79,36 +83,31 @@ bool StateManager::remember_unconfirmed(UnconfirmedObject object, Diagnostics& d
   object.lineage = lineage_;
   carry({object});
   report_unconfirmed(object, State(), diags);
-  FileError error;
-  if (!has_journal() || add_unconfirmed(*journals_, {object}, error)) return true;
-  diags.emit({}, diag::StateWriteFailed, error.what);
-  return false;
+  return !has_journal() || is_written(add_unconfirmed(*journals_, {object}), diags);
 }
 
 std::optional<size_t> StateManager::forget_unconfirmed(const std::function<bool(const UnconfirmedObject&)>& which,
                                                        Diagnostics& diags) {
   if (!has_journal()) return 0;
-  FileError error;
-  std::vector<UnconfirmedObject> objects = journals_->unconfirmed(error);
-  size_t count = std::erase_if(objects, which);
+  auto objects = journals_->unconfirmed();
+  size_t count = objects ? std::erase_if(*objects, which) : 0;
   if (std::ranges::any_of(carried_, which)) {
     std::optional<State> state = read_stored(diags);
     count = std::max(count, std::erase_if(carried_, which));
     if (NoSchemas schemas; !state || !write(*state, schemas, true, diags)) return std::nullopt;
   }
-  if (error.code == 0 && (count == 0 || journals_->set_unconfirmed(objects, error))) return count;
-  diags.emit({}, diag::StateWriteFailed, error.what);
-  return std::nullopt;
+  if (objects && count == 0) return 0;
+  const auto stored = objects.and_then([&](const auto& rest) { return journals_->set_unconfirmed(rest); });
+  return is_written(stored, diags) ? std::optional(count) : std::nullopt;
 }
 
 bool StateManager::copy_unconfirmed_to(StateManager& target, Diagnostics& diags) {
   if (!has_journal() || !target.has_journal()) return true;
-  FileError error;
-  const std::vector<UnconfirmedObject> objects = all_unconfirmed(error);
-  target.carry(objects);
-  if (error.code == 0 && add_unconfirmed(*target.journals_, objects, error)) return true;
-  diags.emit({}, diag::StateWriteFailed, error.what);
-  return false;
+  const auto copy = [&](const std::vector<UnconfirmedObject>& objects) {
+    target.carry(objects);
+    return add_unconfirmed(*target.journals_, objects);
+  };
+  return is_written(all_unconfirmed().and_then(copy), diags);
 }
 
 }  // namespace pravo::runtime

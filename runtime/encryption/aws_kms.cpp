@@ -42,16 +42,16 @@ class AwsKms : public KeyProvider {
   }
 
   Result<DataKey> request(std::string_view target, const std::string& body) const {
-    remote::Outcome<std::string> answer = remote::with_retries(
+    std::expected<std::string, remote::Failure> answer = remote::with_retries(
         session_->retry_policy(), [&] { return session_->call(remote::aws::Service::Kms, target, body); });
-    if (answer.failure) return fault(answer.failure->what);
+    if (!answer) return fault(answer.error().what);
     DataKey key;
     std::string plain;
-    JsonReader reader(answer.value);
+    JsonReader reader(*answer);
     const bool read = runtime::read_text_fields(reader, {{"Plaintext", plain}, {"CiphertextBlob", key.encrypted}});
     key.plain = key_from_base64(plain);
     overwrite(plain);
-    overwrite(answer.value);
+    overwrite(*answer);
     if (!read || key.plain.empty()) return fault("the answer of KMS has no key");
     return key;
   }
@@ -73,13 +73,12 @@ std::vector<remote::Setting> aws_kms_settings() {
 MadeProvider make_aws_kms(KeyProvider::Identity identity, const remote::Settings& settings) {
   std::string key_id = settings.text("kms_key_id");
   std::string key_spec = settings.text("key_spec");
-  if (key_id.empty()) return invalid_setting("kms_key_id", "is required");
+  if (key_id.empty()) return std::unexpected(invalid_setting("kms_key_id", "is required"));
   if (key_spec != "AES_256" && key_spec != "AES_128")
-    return invalid_setting("key_spec", "must be `AES_256` or `AES_128`");
-  remote::Outcome<std::shared_ptr<remote::aws::Session>> session = remote::aws::open_session(settings);
-  if (session.failure) return *session.failure;
-  return {
-      std::make_shared<AwsKms>(std::move(identity), std::move(session.value), std::move(key_id), std::move(key_spec))};
+    return std::unexpected(invalid_setting("key_spec", "must be `AES_256` or `AES_128`"));
+  std::expected<std::shared_ptr<remote::aws::Session>, remote::Failure> session = remote::aws::open_session(settings);
+  if (!session) return std::unexpected(session.error());
+  return {std::make_shared<AwsKms>(std::move(identity), std::move(*session), std::move(key_id), std::move(key_spec))};
 }
 
 }  // namespace pravo::encryption

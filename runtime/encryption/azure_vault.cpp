@@ -83,13 +83,13 @@ class AzureVault : public KeyProvider {
     return key;
   }
 
-  remote::Outcome<remote::oauth::Token> token(std::string_view vault) {
-    const remote::Outcome<remote::azure::Cloud> cloud = remote::azure::configured_cloud(web_, settings_);
-    if (cloud.failure) return *cloud.failure;
+  std::expected<remote::oauth::Token, remote::Failure> token(std::string_view vault) {
+    const std::expected<remote::azure::Cloud, remote::Failure> cloud = remote::azure::configured_cloud(web_, settings_);
+    if (!cloud) return std::unexpected(cloud.error());
     // The token is for the domain of the vault, such as `vault.azure.net`, so no other host can get one that it can
     // use.
     vault.remove_prefix(vault.find('.') + 1);
-    return sign_in_.token(cloud.value.login, fmt::format("{}{}", kHttps, vault.substr(0, vault.find_first_of(":/"))));
+    return sign_in_.token(cloud->login, fmt::format("{}{}", kHttps, vault.substr(0, vault.find_first_of(":/"))));
   }
 
   // Overwrites `body`. Without a version, the vault takes the current one.
@@ -98,22 +98,20 @@ class AzureVault : public KeyProvider {
     const std::string url = fmt::format("{}/keys/{}{}{}/{}?api-version=7.5", vault,
                                         remote::escape_component(settings_.text("vault_key_name")),
                                         version.empty() ? "" : "/", remote::escape_component(version), verb);
-    auto answer = remote::with_retries({}, [&]() -> remote::Outcome<remote::WebResponse> {
-      const remote::Outcome<remote::oauth::Token> bearer = token(vault);
-      if (bearer.failure) return *bearer.failure;
-      auto reply = web_.send({"POST",
-                              url,
-                              {{"Content-Type", "application/json"}, {"Authorization", "Bearer " + bearer.value.text}},
-                              body});
-      if (!reply.failure && !reply.value.ok())
-        reply.failure =
-            reply.value.failure(fmt::format("{} the key", verb),
-                                remote::oauth::plain_code(remote::JsonView(reply.value.body)["error"]["code"].text()));
+    auto answer = remote::with_retries({}, [&]() -> std::expected<remote::WebResponse, remote::Failure> {
+      const std::expected<remote::oauth::Token, remote::Failure> bearer = token(vault);
+      if (!bearer) return std::unexpected(bearer.error());
+      auto reply = web_.send(
+          {"POST", url, {{"Content-Type", "application/json"}, {"Authorization", "Bearer " + bearer->text}}, body});
+      if (reply && !reply->ok())
+        reply = std::unexpected(
+            reply->failure(fmt::format("{} the key", verb),
+                           remote::oauth::plain_code(remote::JsonView(reply->body)["error"]["code"].text())));
       return reply;
     });
     overwrite(body);
-    if (answer.failure) return fault(answer.failure->what);
-    return std::move(answer.value.body);
+    if (!answer) return fault(answer.error().what);
+    return std::move(answer->body);
   }
 
   const remote::Settings settings_;
@@ -139,12 +137,13 @@ MadeProvider make_azure_vault(KeyProvider::Identity identity, const remote::Sett
   const int64_t bits = settings.number("symmetric_key_size").value_or(0);
   if (!vault.starts_with(kHttps) || vault.find('.') >= vault.find_first_of("/:@?#", kHttps.size()) ||
       vault.find_first_of("@?#") != std::string::npos)
-    return invalid_setting("vault_uri", "must have the form `https://NAME.vault.azure.net`");
-  if (settings.text("vault_key_name").empty()) return invalid_setting("vault_key_name", "is required");
-  if (length < 1 || length > 1024) return invalid_setting("key_length", "must be a whole number from 1 to 1024");
+    return std::unexpected(invalid_setting("vault_uri", "must have the form `https://NAME.vault.azure.net`"));
+  if (settings.text("vault_key_name").empty()) return std::unexpected(invalid_setting("vault_key_name", "is required"));
+  if (length < 1 || length > 1024)
+    return std::unexpected(invalid_setting("key_length", "must be a whole number from 1 to 1024"));
   if (settings.flag("symmetric") && bits != 128 && bits != 192 && bits != 256)
-    return invalid_setting("symmetric_key_size", "must be 128, 192 or 256");
-  if (remote::Status failure = remote::azure::check_cloud_settings(settings)) return *failure;
+    return std::unexpected(invalid_setting("symmetric_key_size", "must be 128, 192 or 256"));
+  if (remote::Status failure = remote::azure::check_cloud_settings(settings)) return std::unexpected(*failure);
   return {std::make_shared<AzureVault>(std::move(identity), settings,
                                        settings.flag("symmetric") ? fmt::format("A{}GCM", bits) : "RSA-OAEP-256",
                                        static_cast<size_t>(length))};

@@ -39,7 +39,7 @@ Method passphrase_method(std::string_view passphrase, int64_t salt_length = 32) 
                                         {Str("iterations"), Value::number(200'000)},
                                         {Str("hash_function"), Value::string("sha256")},
                                         {Str("salt_length"), Value::number(salt_length)}});
-  return {"method.aes_gcm.m", make_pbkdf2({"key_provider.pbkdf2.k", "k"}, {settings, {}}, nullptr).value, ""};
+  return {"method.aes_gcm.m", *make_pbkdf2({"key_provider.pbkdf2.k", "k"}, {settings, {}}, nullptr), ""};
 }
 
 Metadata metadata_of(std::string_view stored) { return parse_envelope(stored)->value_or(Envelope()).metadata; }

@@ -103,7 +103,7 @@ std::vector<remote::Setting> external_settings() { return {{"command", Type::lis
 MadeProvider make_external(KeyProvider::Identity identity, const remote::Settings& settings) {
   std::vector<std::string> command = settings.texts("command");
   if (command.empty() || command.front().empty() || command.size() != settings.get("command").length())
-    return invalid_setting("command", "must list a program and its arguments");
+    return std::unexpected(invalid_setting("command", "must list a program and its arguments"));
   return {std::make_shared<External>(std::move(identity), std::move(command), settings.environment())};
 }
 

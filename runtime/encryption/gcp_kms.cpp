@@ -51,13 +51,13 @@ class GcpKms : public KeyProvider {
     overwrite(data);
     auto answer = remote::with_retries({}, [&] {
       auto reply = credentials_.send(web_, {"POST", url, {{"Content-Type", "application/json"}}, body});
-      if (!reply.failure && !reply.value.ok()) reply.failure = reply.value.failure(fmt::format("{} the key", verb));
+      if (reply && !reply->ok()) reply = std::unexpected(reply->failure(fmt::format("{} the key", verb)));
       return reply;
     });
     overwrite(body);
-    if (answer.failure) return fault(answer.failure->what);
-    std::string result = remote::JsonView(answer.value.body)[wanted].text();
-    overwrite(answer.value.body);
+    if (!answer) return fault(answer.error().what);
+    std::string result = remote::JsonView(answer->body)[wanted].text();
+    overwrite(answer->body);
     if (key_from_base64(result).empty()) return fault("the answer of KMS has no key");
     return result;
   }
@@ -79,8 +79,10 @@ std::vector<remote::Setting> gcp_kms_settings() {
 
 MadeProvider make_gcp_kms(KeyProvider::Identity identity, const remote::Settings& settings) {
   const int64_t length = settings.number("key_length").value_or(0);
-  if (settings.text("kms_encryption_key").empty()) return invalid_setting("kms_encryption_key", "is required");
-  if (length < 1 || length > 1024) return invalid_setting("key_length", "must be a whole number from 1 to 1024");
+  if (settings.text("kms_encryption_key").empty())
+    return std::unexpected(invalid_setting("kms_encryption_key", "is required"));
+  if (length < 1 || length > 1024)
+    return std::unexpected(invalid_setting("key_length", "must be a whole number from 1 to 1024"));
   remote::google::CredentialOptions options{
       settings.environment(),
       "https://www.googleapis.com/auth/cloudkms",

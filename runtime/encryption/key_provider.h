@@ -1,6 +1,7 @@
 // The sources of keys (docs/reference/encryption.md).
 #pragma once
 
+#include <expected>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -56,7 +57,7 @@ class KeyProvider {
   std::map<Metadata, Str> opening_keys_;
 };
 
-using MadeProvider = remote::Outcome<std::shared_ptr<KeyProvider>>;
+using MadeProvider = std::expected<std::shared_ptr<KeyProvider>, remote::Failure>;
 
 // Each checks its settings, and neither derives nor fetches a key. `chain` replaces the passphrase unless it is null.
 std::vector<remote::Setting> pbkdf2_settings();

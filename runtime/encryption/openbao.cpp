@@ -61,18 +61,17 @@ class OpenBao : public KeyProvider {
     if (!namespace_.empty()) sent.headers.emplace_back("X-Vault-Namespace", namespace_);
     auto answer = remote::with_retries({}, [&] {
       auto reply = web_.send(sent);
-      if (!reply.failure && !reply.value.ok())
-        reply.failure = reply.value.failure(fmt::format("{} with `{}`", action, path));
+      if (reply && !reply->ok()) reply = std::unexpected(reply->failure(fmt::format("{} with `{}`", action, path)));
       return reply;
     });
-    if (answer.failure && answer.failure->kind == remote::Failure::Kind::Denied && token_.empty())
-      return fault(answer.failure->what + "; there is no token, so set `token`, BAO_TOKEN or VAULT_TOKEN");
-    if (answer.failure) return fault(answer.failure->what);
-    const remote::JsonView data = remote::JsonView(answer.value.body)["data"];
+    if (!answer && answer.error().kind == remote::Failure::Kind::Denied && token_.empty())
+      return fault(answer.error().what + "; there is no token, so set `token`, BAO_TOKEN or VAULT_TOKEN");
+    if (!answer) return fault(answer.error().what);
+    const remote::JsonView data = remote::JsonView(answer->body)["data"];
     std::string plain = data["plaintext"].text();
     Reply reply{key_from_base64(plain), data["ciphertext"].text()};
     overwrite(plain);
-    overwrite(answer.value.body);
+    overwrite(answer->body);
     if (reply.key.empty()) return fault("the answer of the server has no key");
     return reply;
   }
@@ -98,8 +97,9 @@ std::vector<remote::Setting> openbao_settings() {
 
 MadeProvider make_openbao(KeyProvider::Identity identity, const remote::Settings& settings) {
   const int64_t length = settings.has("key_length") ? settings.number("key_length").value_or(0) : 32;
-  if (settings.text("key_name").empty()) return invalid_setting("key_name", "is required");
-  if (length != 16 && length != 32 && length != 64) return invalid_setting("key_length", "must be 16, 32 or 64");
+  if (settings.text("key_name").empty()) return std::unexpected(invalid_setting("key_name", "is required"));
+  if (length != 16 && length != 32 && length != 64)
+    return std::unexpected(invalid_setting("key_length", "must be 16, 32 or 64"));
   remote::WebOptions options{settings.environment()};
   for (const auto& [name, text] : {std::pair{"CACERT", &options.authorities},
                                    {"CLIENT_CERT", &options.client_certificate},
@@ -108,10 +108,10 @@ MadeProvider make_openbao(KeyProvider::Identity identity, const remote::Settings
     const std::string of_vault = fmt::format("VAULT_{}", name);
     const std::string path = settings.text("", {own, of_vault});
     if (path.empty()) continue;
-    remote::Outcome<std::string> file =
+    std::expected<std::string, remote::Failure> file =
         remote::oauth::read_credential_file(settings.environment(), path, fmt::format("{} or {}", own, of_vault));
-    if (file.failure) return *file.failure;
-    *text = std::move(file.value);
+    if (!file) return std::unexpected(file.error());
+    *text = std::move(*file);
   }
   return {std::make_shared<OpenBao>(std::move(identity), settings, std::move(options), static_cast<size_t>(length))};
 }

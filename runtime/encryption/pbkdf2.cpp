@@ -136,10 +136,13 @@ MadeProvider make_pbkdf2(KeyProvider::Identity identity, const remote::Settings&
                          std::shared_ptr<KeyProvider> chain) {
   const Str passphrase = settings.has("passphrase") ? settings.get("passphrase").as_str() : Str();
   passphrase.wipe_on_free();
-  if (chain != nullptr && !passphrase.empty()) return invalid_setting("chain", "and `passphrase` exclude each other");
-  if (chain == nullptr && passphrase.empty()) return invalid_setting("passphrase", "or `chain` is required");
+  if (chain != nullptr && !passphrase.empty())
+    return std::unexpected(invalid_setting("chain", "and `passphrase` exclude each other"));
+  if (chain == nullptr && passphrase.empty())
+    return std::unexpected(invalid_setting("passphrase", "or `chain` is required"));
   if (chain == nullptr && passphrase.size() < kShortestPassphrase)
-    return invalid_setting("passphrase", fmt::format("must have at least {} characters", kShortestPassphrase));
+    return std::unexpected(
+        invalid_setting("passphrase", fmt::format("must have at least {} characters", kShortestPassphrase)));
 
   remote::Status failure;
   auto number = [&](std::string_view name, uint64_t otherwise, uint64_t least, uint64_t most) {
@@ -154,8 +157,9 @@ MadeProvider make_pbkdf2(KeyProvider::Identity identity, const remote::Settings&
   wanted.iterations = number("iterations", 600'000, kFewestIterations, kMostIterations);
   wanted.key_length = number("key_length", 32, 1, kLongestKeyOrSalt);
   wanted.hash = settings.has("hash_function") ? settings.text("hash_function") : "sha512";
-  if (failure) return *failure;
-  if (!wanted.has_known_hash()) return invalid_setting("hash_function", "must be `sha256` or `sha512`");
+  if (failure) return std::unexpected(*failure);
+  if (!wanted.has_known_hash())
+    return std::unexpected(invalid_setting("hash_function", "must be `sha256` or `sha512`"));
   return {std::make_shared<Pbkdf2>(std::move(identity), std::move(wanted), passphrase, std::move(chain))};
 }
 

@@ -34,7 +34,7 @@ TEST_CASE("a store is trusted with a session token only if it is local or config
   using remote::aws::Endpoints;
   const remote::Settings settings(Value::object({{Str("endpoint"), Value::string("https://store.example")}}),
                                   Environment());
-  const Endpoints endpoints = Endpoints::configure(settings, {}, {}).value;
+  const Endpoints endpoints = Endpoints::configure(settings, {}, {}).value();
   CHECK(endpoints.is_trusted_store({"https", "store.example", ""}));
   CHECK(endpoints.is_trusted_store({"http", "127.0.0.1:9000", ""}));
   CHECK_FALSE(endpoints.is_trusted_store({"http", "store.example", ""}));

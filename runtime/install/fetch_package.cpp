@@ -30,18 +30,18 @@ class Fetch {
       archive = staging_.path("archive");
       if (std::string fault = download(archive); !fault.empty()) return failed(std::move(fault));
     }
+    const auto sum = file_sha256(archive, options_.stop);
+    if (!sum) return failed(sum.error());
     std::string fault;
-    const std::string sum = file_sha256(archive, options_.stop, fault);
-    if (sum.empty()) return failed(std::move(fault));
-    if (!offer_.sha256.empty() && sum != offer_.sha256) return wrong("the one reported by the registry");
+    if (!offer_.sha256.empty() && *sum != offer_.sha256) return wrong("the one reported by the registry");
     if (fault = staging_.make("package"); !fault.empty()) return failed(std::move(fault));
     if (fault = unpack(archive, staging_.path("package"), options_.stop); !fault.empty())
       return failed(fmt::format("{}: {}", without_url_secrets(offer_.place), fault));
-    const std::string hash = package_hash(staging_.path("package"), options_.stop, fault);
-    if (hash.empty()) return failed(std::move(fault));
-    if (!check(hash, "zh:" + sum) || !has_program(staging_.path("package"))) return result_;
+    const auto hash = package_hash(staging_.path("package"), options_.stop);
+    if (!hash) return failed(hash.error());
+    if (!check(*hash, "zh:" + *sum) || !has_program(staging_.path("package"))) return result_;
     if (fault = staging_.publish("package", place_); !fault.empty()) return failed(std::move(fault));
-    remember_package_hash(place_, type_, options_.hash_cache, hash);
+    remember_package_hash(place_, type_, options_.hash_cache, *hash);
     return std::move(result_);
   }
 
@@ -98,12 +98,11 @@ class Fetch {
 
   // An unpacked mirror is used where it is.
   FetchedPackage link_directory() {
-    std::string fault;
-    const std::string hash =
-        cached_package_hash(offer_.place, type_, options_.hash_cache, options_.allowed, options_.stop, fault);
-    if (hash.empty()) return failed(std::move(fault));
-    if (!check(hash, "") || !has_program(offer_.place)) return result_;
-    if (fault = staging_.publish_link(offer_.place, place_); !fault.empty()) return failed(std::move(fault));
+    const auto hash = cached_package_hash(offer_.place, type_, options_.hash_cache, options_.allowed, options_.stop);
+    if (!hash) return failed(hash.error());
+    if (!check(*hash, "") || !has_program(offer_.place)) return result_;
+    if (std::string fault = staging_.publish_link(offer_.place, place_); !fault.empty())
+      return failed(std::move(fault));
     return std::move(result_);
   }
 

@@ -16,12 +16,11 @@ class FilesystemMirror : public ProviderSource {
  public:
   explicit FilesystemMirror(std::string directory) : directory_(std::move(directory)) {}
 
-  std::optional<std::vector<Version>> versions(const ProviderAddress& address, SourceFault& fault) override {
+  std::expected<std::vector<Version>, SourceFault> versions(const ProviderAddress& address) override {
     std::error_code error;
-    if (!fs::is_directory(directory_, error)) {
-      fault = {SourceFault::Kind::Unknown, fmt::format("the mirror `{}` is not a directory", directory_), true};
-      return std::nullopt;
-    }
+    if (!fs::is_directory(directory_, error))
+      return std::unexpected(
+          SourceFault{SourceFault::Kind::Unknown, fmt::format("the mirror `{}` is not a directory", directory_), true});
     std::vector<Version> found;
     std::set<std::string> seen;
     for (fs::directory_iterator at(home(address), error), end; !error && at != end; at.increment(error)) {
@@ -32,12 +31,12 @@ class FilesystemMirror : public ProviderSource {
       if (version && version->to_string() == text && seen.insert(text).second) found.push_back(std::move(*version));
     }
     if (!found.empty()) return found;
-    fault = {SourceFault::Kind::Unknown, fmt::format("not found in the mirror `{}`", directory_)};
-    return std::nullopt;
+    return std::unexpected(
+        SourceFault{SourceFault::Kind::Unknown, fmt::format("not found in the mirror `{}`", directory_)});
   }
 
-  std::optional<PackageOffer> package(const ProviderAddress& address, const Version& version,
-                                      const std::string& platform, SourceFault& fault) override {
+  std::expected<PackageOffer, SourceFault> package(const ProviderAddress& address, const Version& version,
+                                                   const std::string& platform) override {
     const std::string unpacked = package_directory(directory_, address, version.to_string(), platform);
     std::error_code error;
     if (fs::is_directory(unpacked, error)) return PackageOffer{PackageOffer::Kind::Directory, unpacked, {}, {}, {}};
@@ -45,8 +44,8 @@ class FilesystemMirror : public ProviderSource {
         fmt::format("{}/terraform-provider-{}_{}_{}.zip", home(address), address.type, version.to_string(), platform);
     if (fs::is_regular_file(packed, error))
       return PackageOffer{PackageOffer::Kind::ArchiveFile, std::move(packed), {}, {}, {}};
-    fault = {SourceFault::Kind::Platform, fmt::format("the mirror `{}` has no package for this platform", directory_)};
-    return std::nullopt;
+    return std::unexpected(SourceFault{SourceFault::Kind::Platform,
+                                       fmt::format("the mirror `{}` has no package for this platform", directory_)});
   }
 
  private:

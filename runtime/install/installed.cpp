@@ -30,8 +30,7 @@ std::string record_of_own(const std::string& data_directory) { return data_direc
 }  // namespace
 
 std::set<ProviderAddress> recorded_own_providers(const std::string& data_directory) {
-  runtime::FileError ignored;
-  const std::string text = runtime::read_file(record_of_own(data_directory), ignored).value_or("");
+  const std::string text = runtime::read_file(record_of_own(data_directory)).value_or("");
   std::set<ProviderAddress> out;
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view line = rest.substr(0, rest.find('\n'));
@@ -54,8 +53,7 @@ std::string record_own_providers(const std::string& data_directory, const std::s
   runtime::WriteOptions options;
   options.new_mode = 0644;
   options.durable = false;
-  runtime::FileError fault;
-  return runtime::write_file_atomic(path, text, options, fault) ? "" : fault.what;
+  return runtime::write_file_atomic(path, text, options).error_or({}).what;
 }
 
 }  // namespace pravo::install

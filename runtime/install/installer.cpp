@@ -87,9 +87,9 @@ class Installer {
   }
 
   bool choose(const ProviderRequirement& requirement, Outcome& out) {
-    SourceFault fault;
-    auto versions = source_.versions(requirement.address, fault);
+    auto versions = source_.versions(requirement.address);
     if (!versions) {
+      SourceFault& fault = versions.error();
       failed(out, fault.kind == SourceFault::Kind::Unknown ? Outcome::Fault::NotFound : Outcome::Fault::Failed, "",
              std::move(fault.text));
       return false;
@@ -127,9 +127,8 @@ class Installer {
     const std::string directory = place(base, address, lock);
     std::error_code ignored;
     if (lock.hashes.empty() || !fs::is_directory(directory, ignored)) return false;
-    std::string fault;
-    return has_hash(lock.hashes, cached_package_hash(directory, address.type, options_.hash_cache, lock.hashes,
-                                                     options_.stop, fault));
+    const auto hash = cached_package_hash(directory, address.type, options_.hash_cache, lock.hashes, options_.stop);
+    return hash && has_hash(lock.hashes, *hash);
   }
 
   // Whether this command has downloaded it for another root, and this lock file accepts it too.
@@ -158,10 +157,9 @@ class Installer {
     if (options_.cache.empty()) return false;
     bool cached = has_package(options_.cache, address, lock);
     if (!cached && options_.cache_may_break_lock && lock.hashes.empty()) {
-      std::string fault;
-      const std::string hash = package_hash(place(options_.cache, address, lock), options_.stop, fault);
-      cached = !hash.empty();
-      if (cached) lock.add_hashes({hash});
+      const auto hash = package_hash(place(options_.cache, address, lock), options_.stop);
+      cached = hash.has_value();
+      if (cached) lock.add_hashes({*hash});
     }
     if (!cached || !link_from_cache(address, lock).empty()) return false;
     tell(Event::Linked, address, lock.version.to_string(), options_.cache);
@@ -182,18 +180,17 @@ class Installer {
     const fs::path cache = options_.cache;
     fs::path entry = fs::path(address.to_string()) / out.lock.version.to_string();
     // The lock only saves work, so a cache that cannot be locked is used without it.
-    std::string fault;
-    const runtime::FileHandle lock = lock_directory(cache / entry, observer_, options_.stop, fault);
+    const auto lock = lock_directory(cache / entry, observer_, options_.stop);
     if (!is_present(address, out.lock)) fetch(address, out);
     // If nothing was cached, the directories of the lock are empty.
-    while (lock.valid() && !entry.empty() && ::rmdir((cache / entry).c_str()) == 0) entry = entry.parent_path();
+    while (lock && !entry.empty() && ::rmdir((cache / entry).c_str()) == 0) entry = entry.parent_path();
   }
 
   void fetch(const ProviderAddress& address, Outcome& out) {
     const std::string version = out.lock.version.to_string();
-    SourceFault fault;
-    auto offer = source_.package(address, out.lock.version, options_.platform, fault);
+    auto offer = source_.package(address, out.lock.version, options_.platform);
     if (!offer) {
+      SourceFault& fault = offer.error();
       failed(out, fault.kind == SourceFault::Kind::Platform ? Outcome::Fault::Platform : Outcome::Fault::Failed,
              version, std::move(fault.text));
       if (fault.bad_signature) out.fault = Outcome::Fault::Signature;

@@ -19,19 +19,15 @@ namespace fs = std::filesystem;
 using Json = nlohmann::json;  // sorted, as Terraform writes these
 
 std::string write_json(const std::string& path, const Json& json) {
-  runtime::FileError error;
-  runtime::WriteOptions options;
-  options.new_mode = 0644;
-  runtime::write_file_atomic(path, json.dump(2), options, error);
-  return error.what;
+  return runtime::write_file_atomic(path, json.dump(2), {.new_mode = 0644}).error_or({}).what;
 }
 
 // The object under `key` in a file that may be missing. One that cannot be read must not be overwritten: it may list
 // other packages.
 std::string read_json(const std::string& path, const char* key, Json& out) {
-  runtime::FileError error;
-  const std::string text = runtime::read_file(path, error).value_or("");
-  if (error.code != 0) return error.what;
+  const auto file = runtime::read_file_or_empty(path);
+  if (!file) return file.error().what;
+  const std::string& text = *file;
   const Json json = text.empty() ? Json::object() : Json::parse(text, nullptr, false);
   out = json.is_object() ? json.value(key, Json::object()) : Json();
   return out.is_object() ? ""
@@ -70,9 +66,8 @@ class MirrorWriter {
 
  private:
   std::string add(const std::string& platform, Json& archives) {
-    SourceFault fault;
-    auto offer = source_.package(address_, version_, platform, fault);
-    if (!offer) return fault.text;
+    auto offer = source_.package(address_, version_, platform);
+    if (!offer) return offer.error().text;
     if (offer->kind == PackageOffer::Kind::Directory)
       return "the package is only available unpacked; copy its directory instead";
     const std::string name =
@@ -81,17 +76,18 @@ class MirrorWriter {
     std::string why;
     std::error_code error;
     std::string archive = place;
-    if (!fs::exists(place, error) || offer->sha256 != file_sha256(place, stop_, why)) {
+    if (!fs::exists(place, error) || file_sha256(place, stop_) != offer->sha256) {
       archive = staging_.path(name);
       if (why = get(*offer, platform, archive); !why.empty()) return why;
     }
     const std::string unpacked = staging_.path(platform);
     if (why = staging_.make(platform); why.empty()) why = unpack(archive, unpacked, stop_);
-    const std::string hash = why.empty() ? package_hash(unpacked, stop_, why) : "";
+    const auto hash = why.empty() ? package_hash(unpacked, stop_) : std::unexpected(why);
+    why = hash.error_or("");
     fs::remove_all(unpacked, error);
     if (why.empty() && archive != place) why = staging_.publish(name, place);
     if (!why.empty()) return why;
-    archives[platform] = {{"hashes", {hash}}, {"url", name}};
+    archives[platform] = {{"hashes", {*hash}}, {"url", name}};
     observer_.on_event({InstallEvent::Kind::Installed, address_.short_text(), version_.to_string(), platform, 0, 0,
                         offer->signer, !offer->sha256.empty()});
     return "";
@@ -115,11 +111,10 @@ class MirrorWriter {
     request.progress(0, 0);
     const HttpAnswer answer = http_.get(request);
     if (!answer.ok()) return answer.why();
-    std::string fault;
-    const std::string sum = file_sha256(to, stop_, fault);
-    if (fault.empty() && !offer.sha256.empty() && sum != offer.sha256)
+    const auto sum = file_sha256(to, stop_);
+    if (sum && !offer.sha256.empty() && *sum != offer.sha256)
       return "the archive's checksum does not match the one reported by the registry";
-    return fault;
+    return sum.error_or("");
   }
 
   std::string home_;

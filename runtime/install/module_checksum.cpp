@@ -27,29 +27,23 @@ std::string compare_digest(const std::string& archive, llvm::StringRef checksum,
   if (kind == std::end(kDigits) || (!named.empty() && named != kind->first))
     return "`checksum` must be `md5:`, `sha1:`, `sha256:` or `sha512:` followed by the full hexadecimal digest, or "
            "`file:` followed by a URL";
-  std::string fault;
-  const std::string found = file_digest(archive, std::string(kind->first), stop, fault);
-  if (found.empty()) return fault;
-  return found == wanted ? "" : "the archive's checksum does not match the one in its source address";
+  const auto found = file_digest(archive, std::string(kind->first), stop);
+  if (!found) return found.error();
+  return *found == wanted ? "" : "the archive's checksum does not match the one in its source address";
 }
 
-std::string read_checksum_list(const ModuleSource& list, Http& http, std::string& fault) {
-  if (list.getter == "file") {
-    runtime::FileError error;
-    const std::optional<std::string> text = runtime::read_file("/" + list.url_path(), error);
-    if (!text) fault = error.code != 0 ? error.what : "no such file";
-    return text.value_or("");
-  }
-  if (list.getter != "http") {
-    fault = "its address must be an HTTP or `file` URL";
-    return {};
-  }
+std::expected<std::string, std::string> read_checksum_list(const ModuleSource& list, Http& http) {
+  if (list.getter == "file")
+    return runtime::read_file("/" + list.url_path()).transform_error([](const runtime::FileError& error) {
+      return error.is_missing() ? "no such file" : error.what;
+    });
+  if (list.getter != "http") return std::unexpected("its address must be an HTTP or `file` URL");
   HttpRequest request;
   request.url = list.url + list.query;
   request.use_netrc = true;
   request.only_https = url_scheme(request.url) == "https";
   HttpAnswer answer = http.get(request);
-  if (!answer.ok()) fault = answer.why();
+  if (!answer.ok()) return std::unexpected(answer.why());
   return std::move(answer.body);
 }
 
@@ -77,9 +71,9 @@ std::string verify_module_checksum(const std::string& archive, const ModuleSourc
   if (checksum.empty()) return "";
   if (!checksum.consume_front("file:")) return compare_digest(archive, checksum, stop);
   const ModuleSource list = parse_remote_source(checksum);
-  std::string fault;
-  const std::string text = read_checksum_list(list, http, fault);
-  if (!fault.empty()) return "cannot read the checksum file: " + fault;
+  const auto file = read_checksum_list(list, http);
+  if (!file) return "cannot read the checksum file: " + file.error();
+  const std::string& text = *file;
   const std::string path = "/" + source.url_path();
   const std::string digest = find_digest(without_byte_order_mark(text), path, path_dirname("/" + list.url_path()));
   if (!digest.empty()) return compare_digest(archive, digest, stop);

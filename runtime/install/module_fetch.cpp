@@ -151,9 +151,7 @@ class Fetcher {
     const std::optional<Str> key = decode_base64(trim(encoded));
     if (!key || key->empty()) return "`sshkey` is not valid base64";
     key_file_ = fs::absolute(place_).string() + ".key";
-    runtime::FileError error;
-    runtime::write_file_atomic(key_file_, *key, {}, error);
-    return error.what;
+    return runtime::write_file_atomic(key_file_, *key).error_or({}).what;
   }
 
   // --- directories

@@ -48,57 +48,58 @@ class ModuleRegistry {
  public:
   explicit ModuleRegistry(Services& services) : services_(services) {}
 
-  std::vector<Version> versions(const ModuleSource& module, std::string& fault) {
-    const HttpAnswer answer = get(module, "versions", fault);
+  std::expected<std::vector<Version>, std::string> versions(const ModuleSource& module) {
+    const auto reply = get(module, "versions");
+    if (!reply) return std::unexpected(reply.error());
+    const HttpAnswer& answer = *reply;
     std::vector<Version> found;
-    if (!fault.empty()) return found;
     const auto json = nlohmann::json::parse(answer.body, nullptr, false);
     const nlohmann::json modules = json.is_object() ? json.value("modules", nlohmann::json::array()) : nullptr;
-    if (!modules.is_array() || modules.empty() || !modules[0].is_object()) {
-      fault = fmt::format("the registry `{}` did not return a valid version list{}", module.host,
-                          encoding_note(without_byte_order_mark(answer.body)));
-      return found;
-    }
+    if (!modules.is_array() || modules.empty() || !modules[0].is_object())
+      return std::unexpected(fmt::format("the registry `{}` did not return a valid version list{}", module.host,
+                                         encoding_note(without_byte_order_mark(answer.body))));
     const nlohmann::json versions = modules[0].value("versions", nlohmann::json::array());
     for (const auto& entry : versions)
       if (entry.is_object() && entry.contains("version") && entry["version"].is_string())
         if (auto version = parse_version(entry["version"].get<std::string>())) found.push_back(std::move(*version));
     std::sort(found.begin(), found.end(),
               [](const Version& a, const Version& b) { return compare_versions(a, b) > 0; });
-    if (found.empty()) fault = fmt::format("the registry `{}` has no versions of this module", module.host);
+    if (found.empty())
+      return std::unexpected(fmt::format("the registry `{}` has no versions of this module", module.host));
     return found;
   }
 
   // Where a version is to be fetched from.
-  std::string location(const ModuleSource& module, const std::string& version, bool& wants_credentials,
-                       std::string& fault) {
-    const HttpAnswer answer = get(module, version + "/download", fault);
-    if (!fault.empty()) return {};
+  std::expected<std::string, std::string> location(const ModuleSource& module, const std::string& version,
+                                                   bool& wants_credentials) {
+    const auto reply = get(module, version + "/download");
+    if (!reply) return std::unexpected(reply.error());
+    const HttpAnswer& answer = *reply;
     std::string location;
     if (auto header = answer.headers.find("x-terraform-get"); header != answer.headers.end()) location = header->second;
     const auto json = nlohmann::json::parse(answer.body, nullptr, false);
     if (location.empty() && json.is_object() && json.contains("location") && json["location"].is_string())
       location = json["location"].get<std::string>();
     wants_credentials = json.contains("use_registry_credentials") && json["use_registry_credentials"] == true;
-    if (location.empty()) fault = fmt::format("the registry `{}` returned no download location", module.host);
+    if (location.empty())
+      return std::unexpected(fmt::format("the registry `{}` returned no download location", module.host));
     const bool relative = location.starts_with("/") || location.starts_with("./") || location.starts_with("../");
     return relative ? resolve_url(answer.url, location) : location;
   }
 
  private:
-  HttpAnswer get(const ModuleSource& module, const std::string& path, std::string& fault) {
+  std::expected<HttpAnswer, std::string> get(const ModuleSource& module, const std::string& path) {
+    const auto base = services_.find(module.host, "modules.v1");
+    if (!base) return std::unexpected(base.error());
     HttpRequest request;
-    request.url = services_.find(module.host, "modules.v1", fault);
-    if (!fault.empty()) return {};
-    request.url += fmt::format("{}/{}", module.path, path);
+    request.url = fmt::format("{}{}/{}", *base, module.path, path);
     services_.authorize(request, module.host);
     request.only_https = request.url.starts_with("https:");
     HttpAnswer answer = services_.http().get(request);
-    if (!answer.ok())
-      fault = answer.fault.empty() && answer.status == 404
-                  ? fmt::format("not found in the registry `{}`", module.host)
-                  : fmt::format("the registry `{}`: {}", module.host, answer.why());
-    return answer;
+    if (answer.ok()) return answer;
+    return std::unexpected(answer.fault.empty() && answer.status == 404
+                               ? fmt::format("not found in the registry `{}`", module.host)
+                               : fmt::format("the registry `{}`: {}", module.host, answer.why()));
   }
 
   Services& services_;
@@ -142,10 +143,10 @@ class ModuleInstaller {
   void choose_versions(const std::vector<Job*>& group) {
     const ModuleSource& source = group[0]->request->source;
     if (!source.is_registry()) return;
-    std::string fault;
-    const std::vector<Version> versions = registry_.versions(source, fault);
+    const auto listed = registry_.versions(source);
+    const std::vector<Version> versions = listed.value_or({});
     for (Job* job : group) {
-      job->fault = fault;
+      job->fault = listed.error_or("");
       auto constraints = parse_version_constraints(job->request->version);
       if (job->request->version.empty() || !constraints) constraints.emplace();
       auto best =
@@ -159,14 +160,12 @@ class ModuleInstaller {
 
   void locate(const std::vector<Job*>& group) {
     const ModuleSource& source = group[0]->request->source;
-    std::string fault;
     bool wants_credentials = false;
-    const ModuleSource remote =
-        source.is_registry()
-            ? parse_remote_source(registry_.location(source, group[0]->version, wants_credentials, fault))
-            : source;
+    const auto location =
+        source.is_registry() ? registry_.location(source, group[0]->version, wants_credentials) : std::string();
+    const ModuleSource remote = source.is_registry() ? parse_remote_source(location.value_or("")) : source;
     for (Job* job : group) {
-      job->fault = fault;
+      job->fault = location.error_or("");
       job->remote = remote;
       job->wants_credentials = wants_credentials;
       job->directory = join(source.is_registry() ? remote.directory : "", job->request->source.directory);

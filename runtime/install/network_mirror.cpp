@@ -17,10 +17,11 @@ class NetworkMirror : public ProviderSource {
     if (!url_.ends_with('/')) url_ += '/';
   }
 
-  std::optional<std::vector<Version>> versions(const ProviderAddress& address, SourceFault& fault) override {
+  std::expected<std::vector<Version>, SourceFault> versions(const ProviderAddress& address) override {
     std::string from;
-    const Json json = get(fmt::format("{}/index.json", address.to_string()), from, fault);
-    if (json.is_null()) return std::nullopt;
+    const std::expected<Json, SourceFault> answer = get(fmt::format("{}/index.json", address.to_string()), from);
+    if (!answer) return std::unexpected(answer.error());
+    const Json& json = *answer;
     std::vector<Version> found;
     if (json.contains("versions") && json["versions"].is_object())
       for (const auto& [text, ignored] : json["versions"].items())
@@ -28,25 +29,26 @@ class NetworkMirror : public ProviderSource {
     return found;
   }
 
-  std::optional<PackageOffer> package(const ProviderAddress& address, const Version& version,
-                                      const std::string& platform, SourceFault& fault) override {
+  std::expected<PackageOffer, SourceFault> package(const ProviderAddress& address, const Version& version,
+                                                   const std::string& platform) override {
     std::string from;
-    const Json json = get(fmt::format("{}/{}.json", address.to_string(), version.to_string()), from, fault);
-    if (json.is_null()) return std::nullopt;
+    const std::expected<Json, SourceFault> answer =
+        get(fmt::format("{}/{}.json", address.to_string(), version.to_string()), from);
+    if (!answer) return std::unexpected(answer.error());
+    const Json& json = *answer;
     const Json archives = json.value("archives", Json::object());
     if (!archives.is_object() || !archives.contains(platform)) {
       std::string others;
       if (archives.is_object())
         for (const auto& [name, ignored] : archives.items()) others += (others.empty() ? "" : ", ") + name;
-      fault = {SourceFault::Kind::Platform,
-               fmt::format("platforms available in the mirror {}: {}", url_, others.empty() ? "none" : others)};
-      return std::nullopt;
+      return std::unexpected(
+          SourceFault{SourceFault::Kind::Platform,
+                      fmt::format("platforms available in the mirror {}: {}", url_, others.empty() ? "none" : others)});
     }
     const Json& archive = archives[platform];
-    if (!archive.is_object() || !archive.contains("url") || !archive["url"].is_string()) {
-      fault = {SourceFault::Kind::Failed, fmt::format("the mirror {} returned no download URL", url_)};
-      return std::nullopt;
-    }
+    if (!archive.is_object() || !archive.contains("url") || !archive["url"].is_string())
+      return std::unexpected(
+          SourceFault{SourceFault::Kind::Failed, fmt::format("the mirror {} returned no download URL", url_)});
     PackageOffer offer;
     offer.kind = PackageOffer::Kind::ArchiveUrl;
     offer.place = resolve_url(from, archive["url"].get<std::string>());
@@ -58,8 +60,7 @@ class NetworkMirror : public ProviderSource {
   }
 
  private:
-  // Null, with the fault, where there is no such document.
-  Json get(const std::string& path, std::string& from, SourceFault& fault) {
+  std::expected<Json, SourceFault> get(const std::string& path, std::string& from) {
     HttpRequest request;
     request.url = url_ + path;
     services_.authorize(request, url_host(url_));
@@ -67,16 +68,15 @@ class NetworkMirror : public ProviderSource {
     from = answer.url;
     if (!answer.ok()) {
       const bool absent = answer.fault.empty() && answer.status == 404;
-      fault = {absent ? SourceFault::Kind::Unknown : SourceFault::Kind::Failed,
-               absent ? fmt::format("not found in the mirror {}", url_)
-                      : fmt::format("the mirror {}: {}", url_, answer.why())};
-      return nullptr;
+      return std::unexpected(SourceFault{absent ? SourceFault::Kind::Unknown : SourceFault::Kind::Failed,
+                                         absent ? fmt::format("not found in the mirror {}", url_)
+                                                : fmt::format("the mirror {}: {}", url_, answer.why())});
     }
     Json json = Json::parse(answer.body, nullptr, false);
     if (json.is_object()) return json;
-    fault = {SourceFault::Kind::Failed, fmt::format("the mirror {} did not return valid JSON{}", url_,
-                                                    encoding_note(without_byte_order_mark(answer.body)))};
-    return nullptr;
+    return std::unexpected(
+        SourceFault{SourceFault::Kind::Failed, fmt::format("the mirror {} did not return valid JSON{}", url_,
+                                                           encoding_note(without_byte_order_mark(answer.body)))});
   }
 
   std::string url_;

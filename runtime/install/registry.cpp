@@ -53,10 +53,11 @@ class RegistrySource : public ProviderSource {
  public:
   explicit RegistrySource(Services& services) : services_(services) {}
 
-  std::optional<std::vector<Version>> versions(const ProviderAddress& address, SourceFault& fault) override {
+  std::expected<std::vector<Version>, SourceFault> versions(const ProviderAddress& address) override {
     std::string from;
-    const Json json = get(address, "versions", from, fault);
-    if (json.is_null()) return std::nullopt;
+    const std::expected<Json, SourceFault> answer = get(address, "versions", from);
+    if (!answer) return std::unexpected(answer.error());
+    const Json& json = *answer;
     keep_warnings(address, json.value("warnings", Json::array()));
     std::vector<Version> found;
     const Json versions = json.value("versions", Json::array());
@@ -66,22 +67,21 @@ class RegistrySource : public ProviderSource {
     return found;
   }
 
-  std::optional<PackageOffer> package(const ProviderAddress& address, const Version& version,
-                                      const std::string& platform, SourceFault& fault) override {
+  std::expected<PackageOffer, SourceFault> package(const ProviderAddress& address, const Version& version,
+                                                   const std::string& platform) override {
     const size_t line = platform.find('_');
     const std::string system = platform.substr(0, line);
     const std::string processor = platform.substr(line + 1);
     std::string from;
     const std::string path = fmt::format("{}/download/{}/{}", version.to_string(), system, processor);
-    const Json json = get(address, path, from, fault);
-    if (json.is_null()) {
-      if (fault.kind == SourceFault::Kind::Unknown)
-        explain_platform(address, version, fmt::format("{}_{}", system, processor), fault);
-      return std::nullopt;
-    }
+    const std::expected<Json, SourceFault> answer = get(address, path, from);
+    if (!answer && answer.error().kind == SourceFault::Kind::Unknown)
+      return std::unexpected(explain_platform(address, version, fmt::format("{}_{}", system, processor)));
+    if (!answer) return std::unexpected(answer.error());
+    const Json& json = *answer;
     auto failed = [&](std::string text) {
-      fault = {SourceFault::Kind::Failed, fmt::format("the registry `{}` {}", address.host, std::move(text))};
-      return std::nullopt;
+      return std::unexpected(
+          SourceFault{SourceFault::Kind::Failed, fmt::format("the registry `{}` {}", address.host, std::move(text))});
     };
     if (text_of(json, "os") != system || text_of(json, "arch") != processor)
       return failed(fmt::format("returned the package for {}_{}", text_of(json, "os"), text_of(json, "arch")));
@@ -113,12 +113,10 @@ class RegistrySource : public ProviderSource {
     const Settings& settings = services_.settings();
     const SignaturePolicy policy = signature_policy(settings.dialect, address.host, settings.environment);
     if (policy.allow_unsigned) add_unsigned_hashes(json, offer.all_hashes);
-    std::string why;
-    offer.signer = verify_checksums(sums.body, signature.body, signing_keys_of(json), policy, why);
-    if (why.empty()) return offer;
-    fault = {SourceFault::Kind::Failed, std::move(why)};
-    fault.bad_signature = true;
-    return std::nullopt;
+    auto signer = verify_checksums(sums.body, signature.body, signing_keys_of(json), policy);
+    if (!signer) return std::unexpected(SourceFault{.text = signer.error(), .bad_signature = true});
+    offer.signer = std::move(*signer);
+    return offer;
   }
 
   std::vector<std::string> warnings(const ProviderAddress& address) override {
@@ -158,47 +156,38 @@ class RegistrySource : public ProviderSource {
     return listed;
   }
 
-  void explain_platform(const ProviderAddress& address, const Version& version, const std::string& wanted,
-                        SourceFault& fault) {
-    SourceFault ignored;
+  SourceFault explain_platform(const ProviderAddress& address, const Version& version, const std::string& wanted) {
     std::string from;
-    const Json json = get(address, "versions", from, ignored);
+    const Json json = get(address, "versions", from).value_or(nullptr);
     std::string platforms =
         json.is_null() ? "" : platforms_of(json.value("versions", Json::array()), version.to_string());
-    if ((platforms + ",").find(wanted + ",") != std::string::npos) {
-      fault = {SourceFault::Kind::Failed,
-               fmt::format("the registry lists a package for {}, but does not serve it", wanted)};
-      return;
-    }
-    fault = {SourceFault::Kind::Platform, platforms.empty() ? "the registry has no package for this platform"
-                                                            : fmt::format("packages are available for {}", platforms)};
+    if ((platforms + ",").find(wanted + ",") != std::string::npos)
+      return {SourceFault::Kind::Failed,
+              fmt::format("the registry lists a package for {}, but does not serve it", wanted)};
+    return {SourceFault::Kind::Platform, platforms.empty() ? "the registry has no package for this platform"
+                                                           : fmt::format("packages are available for {}", platforms)};
   }
 
-  Json get(const ProviderAddress& address, const std::string& path, std::string& from, SourceFault& fault) {
-    std::string why;
+  std::expected<Json, SourceFault> get(const ProviderAddress& address, const std::string& path, std::string& from) {
+    const auto base = services_.find(address.host, "providers.v1");
+    if (!base) return std::unexpected(SourceFault{SourceFault::Kind::Failed, base.error()});
     HttpRequest request;
-    request.url = services_.find(address.host, "providers.v1", why);
-    if (request.url.empty()) {
-      fault = {SourceFault::Kind::Failed, std::move(why)};
-      return nullptr;
-    }
-    request.url += fmt::format("{}/{}/{}", address.space, address.type, path);
+    request.url = fmt::format("{}{}/{}/{}", *base, address.space, address.type, path);
     services_.authorize(request, address.host);
     request.only_https = request.url.starts_with("https:");
     const HttpAnswer answer = services_.http().get(request);
     from = answer.url;
     if (!answer.ok()) {
       const bool absent = answer.fault.empty() && answer.status == 404;
-      fault = {absent ? SourceFault::Kind::Unknown : SourceFault::Kind::Failed,
-               absent ? fmt::format("not found in the registry `{}`", address.host)
-                      : fmt::format("the registry `{}`: {}", address.host, answer.why())};
-      return nullptr;
+      return std::unexpected(SourceFault{absent ? SourceFault::Kind::Unknown : SourceFault::Kind::Failed,
+                                         absent ? fmt::format("not found in the registry `{}`", address.host)
+                                                : fmt::format("the registry `{}`: {}", address.host, answer.why())});
     }
     Json json = Json::parse(answer.body, nullptr, false);
     if (json.is_object()) return json;
-    fault = {SourceFault::Kind::Failed, fmt::format("the registry `{}` did not return valid JSON{}", address.host,
-                                                    encoding_note(without_byte_order_mark(answer.body)))};
-    return nullptr;
+    return std::unexpected(SourceFault{SourceFault::Kind::Failed,
+                                       fmt::format("the registry `{}` did not return valid JSON{}", address.host,
+                                                   encoding_note(without_byte_order_mark(answer.body)))});
   }
 
   Services& services_;

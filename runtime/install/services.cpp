@@ -22,22 +22,19 @@ Services::Host& Services::host(const std::string& name) {
   return hosts_[name];
 }
 
-std::string Services::find(const std::string& name, const std::string& service, std::string& fault) {
+std::expected<std::string, std::string> Services::find(const std::string& name, const std::string& service) {
   if (auto own = settings_.services.find(comparable_host(name)); own != settings_.services.end()) {
     auto url = own->second.find(service);
     if (url != own->second.end()) return with_slash(resolve_url(fmt::format("https://{}/", name), url->second));
-    fault = fmt::format("the CLI configuration defines no service `{}` for `{}`", service, name);
-    return {};
+    return std::unexpected(fmt::format("the CLI configuration defines no service `{}` for `{}`", service, name));
   }
   Host& entry = host(name);
   std::lock_guard lock(entry.mutex);
   if (!entry.asked) discover(name, entry);
-  fault = entry.fault;
-  if (!fault.empty()) return {};
+  if (!entry.fault.empty()) return std::unexpected(entry.fault);
   auto url = entry.urls.find(service);
   if (url != entry.urls.end()) return url->second;
-  fault = fmt::format("`{}` does not provide the service `{}`", name, service);
-  return {};
+  return std::unexpected(fmt::format("`{}` does not provide the service `{}`", name, service));
 }
 
 void Services::discover(const std::string& name, Host& entry) {

@@ -1,6 +1,7 @@
 // What hosts offer: service discovery, and who we are to them.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <mutex>
 #include <string>
@@ -15,9 +16,9 @@ class Services {
  public:
   Services(const Settings& settings, Http& http) : settings_(settings), http_(http) {}
 
-  // The base URL of a service ("providers.v1"), with a slash at its end. Empty, with `fault`, where there is none. For
+  // The base URL of a service ("providers.v1"), with a slash at its end. Fails if there is none. For
   // any thread; a host is asked once.
-  std::string find(const std::string& host, const std::string& service, std::string& fault);
+  std::expected<std::string, std::string> find(const std::string& host, const std::string& service);
   // Gives a request the token for a host, also from a credentials helper, if there is one.
   void authorize(HttpRequest& request, const std::string& host);
 

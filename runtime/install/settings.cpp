@@ -214,11 +214,10 @@ class SettingsReader {
 
 void read_file_of_settings(const std::string& path, bool required, Settings& settings, SourceManager& sources,
                            Diagnostics& diags) {
-  runtime::FileError error;
-  auto text = runtime::read_file(settings.environment.resolve(path), error);
-  if (error.code != 0 || (!text && required))
-    diags.emit({}, diag::SettingsUnreadable, path, error.code != 0 ? error.what : "no such file");
-  if (!text || error.code != 0) return;
+  auto text = runtime::read_file(settings.environment.resolve(path));
+  if (!text && (required || !text.error().is_missing()))
+    diags.emit({}, diag::SettingsUnreadable, path, text.error().is_missing() ? "no such file" : text.error().what);
+  if (!text) return;
   const FileId file = sources.add(path, std::move(*text), true);
   SettingsReader(diags, settings).read(read_static_hcl(sources, file, diags));
 }

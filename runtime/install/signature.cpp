@@ -61,35 +61,32 @@ SignaturePolicy signature_policy(Dialect dialect, std::string_view host, const E
           .warn_expired = true};
 }
 
-Signer verify_checksums(std::string_view document, std::string_view signature, std::span<const SigningKey> keys,
-                        const SignaturePolicy& policy, std::string& fault) {
-  const auto refuse = [&](std::string why) {
-    fault = std::move(why);
-    return Signer();
-  };
-  if (keys.empty())
-    return policy.allow_unsigned ? Signer{Signer::Kind::Unsigned, "", false}
-                                 : refuse("the registry lists no signing key for it");
-  if (const std::string why = openpgp::library_fault(); !why.empty()) return refuse("cannot load librnp: " + why);
+std::expected<Signer, std::string> verify_checksums(std::string_view document, std::string_view signature,
+                                                    std::span<const SigningKey> keys, const SignaturePolicy& policy) {
+  if (keys.empty() && policy.allow_unsigned) return Signer{Signer::Kind::Unsigned, "", false};
+  if (keys.empty()) return std::unexpected("the registry lists no signing key for it");
+  if (const std::string why = openpgp::library_fault(); !why.empty())
+    return std::unexpected("cannot load librnp: " + why);
   for (const SigningKey& key : keys) {
     // A trust signature covers exactly these bytes, so no other part of the armor may supply a key.
     const std::optional<std::string> packets = openpgp::dearmor(key.armor);
     const Verdict verdict =
         packets ? openpgp::verify(document, signature, *packets) : Verdict{Verdict::Kind::MalformedKey};
     if (verdict.kind == Verdict::Kind::UnknownIssuer) continue;
-    if (std::string why = objection_to(verdict, policy); !why.empty()) return refuse(std::move(why));
+    if (std::string why = objection_to(verdict, policy); !why.empty()) return std::unexpected(std::move(why));
     Signer signer{Signer::Kind::Author, key_id_of(verdict.fingerprint),
                   policy.warn_expired && (verdict.key_expired || verdict.signature_expired)};
     if (verdict.fingerprint == policy.anchors.official_fingerprint) {
       signer.kind = Signer::Kind::HashiCorp;
     } else if (!key.trust_signature.empty() && !policy.anchors.partner_key.empty()) {
       if (!is_partner_key(*packets, key.trust_signature, policy.anchors))
-        return refuse(fmt::format("the trust signature of key {} is not from HashiCorp's partner key", signer.key_id));
+        return std::unexpected(
+            fmt::format("the trust signature of key {} is not from HashiCorp's partner key", signer.key_id));
       signer.kind = Signer::Kind::Partner;
     }
     return signer;
   }
-  return refuse(objection_to({Verdict::Kind::UnknownIssuer}, policy));
+  return std::unexpected(objection_to({Verdict::Kind::UnknownIssuer}, policy));
 }
 
 }  // namespace pravo::install

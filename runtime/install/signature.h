@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <span>
 #include <string>
 #include <string_view>
@@ -46,8 +47,8 @@ struct SignaturePolicy {
 // The rules of Terraform, or of OpenTofu in its dialect, for the providers of a registry.
 SignaturePolicy signature_policy(Dialect dialect, std::string_view host, const Environment& environment);
 
-// Sets `fault` to the reason if `signature` does not authenticate `document`.
-Signer verify_checksums(std::string_view document, std::string_view signature, std::span<const SigningKey> keys,
-                        const SignaturePolicy& policy, std::string& fault);
+// Fails if `signature` does not authenticate `document`.
+std::expected<Signer, std::string> verify_checksums(std::string_view document, std::string_view signature,
+                                                    std::span<const SigningKey> keys, const SignaturePolicy& policy);
 
 }  // namespace pravo::install

@@ -56,32 +56,26 @@ iyI8AQDq7wL9yfDpYIGzfKENgBSsfZua9F9C/FvNAcRh0uLzWwEAv3kV99h+eIuN
 -----END PGP SIGNATURE-----
 )";
 
-Signer signer_with(TrustAnchors anchors, std::string_view trust_signature, std::string& fault) {
+std::expected<Signer, std::string> signer_with(TrustAnchors anchors, std::string_view trust_signature) {
   REQUIRE(openpgp::library_fault().empty());
   const SigningKey keys[] = {{std::string(kAuthorKey), std::string(trust_signature)}};
-  return verify_checksums("checksums", openpgp::dearmor(kAuthorSignature).value_or(""), keys, {.anchors = anchors},
-                          fault);
+  return verify_checksums("checksums", openpgp::dearmor(kAuthorSignature).value_or(""), keys, {.anchors = anchors});
 }
 
 }  // namespace
 
 TEST_CASE("a signer has an identity only by a trusted key") {
-  std::string fault;
-  CHECK(signer_with({kAuthorFingerprint, kVouchingKey}, "", fault).kind == Signer::Kind::HashiCorp);
-  CHECK(signer_with({kHashiCorpFingerprint, kVouchingKey}, kTrustSignature, fault).kind == Signer::Kind::Partner);
-  CHECK(signer_with({kHashiCorpFingerprint, kVouchingKey}, "", fault).kind == Signer::Kind::Author);
-  CHECK(signer_with({}, kTrustSignature, fault).kind == Signer::Kind::Author);
-  CHECK(signer_with({}, "", fault).key_id == kAuthorFingerprint.substr(24));
-  CHECK(fault.empty());
+  CHECK(signer_with({kAuthorFingerprint, kVouchingKey}, "").value().kind == Signer::Kind::HashiCorp);
+  CHECK(signer_with({kHashiCorpFingerprint, kVouchingKey}, kTrustSignature).value().kind == Signer::Kind::Partner);
+  CHECK(signer_with({kHashiCorpFingerprint, kVouchingKey}, "").value().kind == Signer::Kind::Author);
+  CHECK(signer_with({}, kTrustSignature).value().kind == Signer::Kind::Author);
+  CHECK(signer_with({}, "").value().key_id == kAuthorFingerprint.substr(24));
 }
 
 TEST_CASE("a trust signature by another key, or of another text, is an error") {
   for (const auto& [partner_key, trust_signature] :
        {std::pair(kHashiCorpPartnerKey, kTrustSignature), std::pair(kAuthorKey, kAuthorSignature)}) {
-    std::string fault;
-    const Signer signer = signer_with({kHashiCorpFingerprint, partner_key}, trust_signature, fault);
-    CHECK(signer.kind == Signer::Kind::None);
-    CHECK(fault.find("trust signature") != std::string::npos);
+    CHECK(signer_with({kHashiCorpFingerprint, partner_key}, trust_signature).error_or("").contains("trust signature"));
   }
 }
 

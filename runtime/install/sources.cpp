@@ -11,20 +11,22 @@ namespace {
 // It fails, so that no other method installs a provider that is meant to come from there.
 class UnsupportedOciMirror : public ProviderSource {
  public:
-  std::optional<std::vector<Version>> versions(const ProviderAddress& /*address*/, SourceFault& fault) override {
-    fault = {SourceFault::Kind::Failed,
-             "the CLI configuration selects an `oci_mirror`, which is not supported; install it with `tofu init`"};
-    return std::nullopt;
+  std::expected<std::vector<Version>, SourceFault> versions(const ProviderAddress& /*address*/) override {
+    return std::unexpected(SourceFault{
+        SourceFault::Kind::Failed,
+        "the CLI configuration selects an `oci_mirror`, which is not supported; install it with `tofu init`"});
   }
-  std::optional<PackageOffer> package(const ProviderAddress& address, const Version& /*version*/,
-                                      const std::string& /*platform*/, SourceFault& fault) override {
-    versions(address, fault);
-    return std::nullopt;
+  std::expected<PackageOffer, SourceFault> package(const ProviderAddress& address, const Version& /*version*/,
+                                                   const std::string& /*platform*/) override {
+    return std::unexpected(versions(address).error());
   }
 };
 
 // Several sources, each for some providers.
 class ManySources : public ProviderSource {
+  // What a source answered: installing asks it for versions once more.
+  using Known = std::expected<std::vector<Version>, SourceFault>;
+
  public:
   ManySources(const std::vector<InstallMethod>& methods, Services& services) {
     for (const InstallMethod& method : methods) {
@@ -47,7 +49,7 @@ class ManySources : public ProviderSource {
     }
   }
 
-  std::optional<std::vector<Version>> versions(const ProviderAddress& address, SourceFault& fault) override {
+  std::expected<std::vector<Version>, SourceFault> versions(const ProviderAddress& address) override {
     std::vector<Version> found;
     std::string absent;
     bool known_somewhere = false;
@@ -55,51 +57,48 @@ class ManySources : public ProviderSource {
     for (Entry& entry : sources_) {
       if (!entry.method.serves(address)) continue;
       const Known& known = ask(entry, address);
-      if (known.versions) {
+      if (known) {
         known_somewhere = true;
-        found.insert(found.end(), known.versions->begin(), known.versions->end());
-      } else if (known.fault.kind == SourceFault::Kind::Unknown) {
-        absent += (absent.empty() ? "" : "; ") + known.fault.text;
-        all_answered &= !known.fault.absent_source;
+        found.append_range(*known);
+      } else if (known.error().kind == SourceFault::Kind::Unknown) {
+        absent += (absent.empty() ? "" : "; ") + known.error().text;
+        all_answered &= !known.error().absent_source;
       } else {
-        fault = known.fault;
-        return std::nullopt;
+        return known;
       }
     }
     if (known_somewhere) return found;
-    fault = {all_answered ? SourceFault::Kind::Unknown : SourceFault::Kind::Failed,
-             absent.empty() ? "the CLI configuration allows no installation method for it" : std::move(absent)};
-    return std::nullopt;
+    return std::unexpected(
+        SourceFault{all_answered ? SourceFault::Kind::Unknown : SourceFault::Kind::Failed,
+                    absent.empty() ? "the CLI configuration allows no installation method for it" : std::move(absent)});
   }
 
-  std::optional<PackageOffer> package(const ProviderAddress& address, const Version& version,
-                                      const std::string& platform, SourceFault& fault) override {
+  std::expected<PackageOffer, SourceFault> package(const ProviderAddress& address, const Version& version,
+                                                   const std::string& platform) override {
     SourceFault absent{SourceFault::Kind::Unknown, ""};
     for (Entry& entry : sources_) {
       if (!entry.method.serves(address)) continue;
       const Known& known = ask(entry, address);
-      SourceFault own = known.fault;
-      if (known.versions) {
-        if (std::ranges::none_of(*known.versions,
+      SourceFault own = known.error_or({});
+      if (known) {
+        if (std::ranges::none_of(*known,
                                  [&](const Version& other) { return other.to_string() == version.to_string(); }))
           continue;
-        if (auto offer = entry.source->package(address, version, platform, own)) {
+        auto offer = entry.source->package(address, version, platform);
+        if (offer) {
           offer->download_retries = entry.method.download_retries;
           return offer;
         }
+        own = std::move(offer.error());
       }
       // A source that fails is not one that lacks the package: the next one must not stand in for it.
-      if (own.kind == SourceFault::Kind::Failed) {
-        fault = std::move(own);
-        return std::nullopt;
-      }
+      if (own.kind == SourceFault::Kind::Failed) return std::unexpected(std::move(own));
       if (own.kind == SourceFault::Kind::Platform) absent.kind = own.kind;
       absent.text += (absent.text.empty() ? "" : "; ") + own.text;
     }
     if (absent.kind == SourceFault::Kind::Unknown)
       absent.text = "no installation source has this version" + (absent.text.empty() ? "" : ": " + absent.text);
-    fault = std::move(absent);
-    return std::nullopt;
+    return std::unexpected(std::move(absent));
   }
 
   std::vector<std::string> warnings(const ProviderAddress& address) override {
@@ -111,11 +110,6 @@ class ManySources : public ProviderSource {
   }
 
  private:
-  // What a source answered: installing asks it for versions once more.
-  struct Known {
-    std::optional<std::vector<Version>> versions;
-    SourceFault fault;
-  };
   struct Entry {
     InstallMethod method;
     std::unique_ptr<ProviderSource> source;
@@ -127,8 +121,7 @@ class ManySources : public ProviderSource {
       std::lock_guard lock(mutex_);
       if (auto at = entry.known.find(address); at != entry.known.end()) return at->second;
     }
-    Known answer;
-    answer.versions = entry.source->versions(address, answer.fault);
+    Known answer = entry.source->versions(address);
     std::lock_guard lock(mutex_);
     return entry.known.emplace(address, std::move(answer)).first->second;
   }

@@ -1,6 +1,7 @@
 // Where packages of providers come from: directories, mirrors on the network, registries.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -43,10 +44,10 @@ struct SourceFault {
 class ProviderSource {
  public:
   virtual ~ProviderSource() = default;
-  // In no order. Nothing, with the fault, where the provider is not there.
-  virtual std::optional<std::vector<Version>> versions(const ProviderAddress& address, SourceFault& fault) = 0;
-  virtual std::optional<PackageOffer> package(const ProviderAddress& address, const Version& version,
-                                              const std::string& platform, SourceFault& fault) = 0;
+  // In no order.
+  virtual std::expected<std::vector<Version>, SourceFault> versions(const ProviderAddress& address) = 0;
+  virtual std::expected<PackageOffer, SourceFault> package(const ProviderAddress& address, const Version& version,
+                                                           const std::string& platform) = 0;
   // What a registry had to say about the provider when it was asked for versions. This asks nobody.
   virtual std::vector<std::string> warnings(const ProviderAddress& /*address*/) { return {}; }
 };

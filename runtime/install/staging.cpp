@@ -80,25 +80,19 @@ std::string Staging::publish_link(const std::string& target, const std::string& 
   return error ? fault_of("link", target, error.value()) : publish("link", place);
 }
 
-runtime::FileHandle lock_directory(const std::string& directory, InstallObserver& observer,
-                                   const std::atomic<int>* stop, std::string& fault) {
+std::expected<runtime::FileHandle, std::string> lock_directory(const std::string& directory, InstallObserver& observer,
+                                                               const std::atomic<int>* stop) {
   std::error_code error;
   runtime::FileHandle lock;
   // Who held the lock may have removed the directory with the last that was in it.
   for (bool told = false; !lock.valid() || !is_still(lock, directory);) {
     fs::create_directories(directory, error);
     lock = runtime::FileHandle(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (!lock.valid()) {
-      fault = fault_of("create", directory, error ? error.value() : errno);
-      return {};
-    }
+    if (!lock.valid()) return std::unexpected(fault_of("create", directory, error ? error.value() : errno));
     while (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
       // Some network file systems have no such locks; then each run is on its own.
       if (errno != EWOULDBLOCK) return lock;
-      if (stop != nullptr && *stop != 0) {
-        fault = "interrupted";
-        return {};
-      }
+      if (stop != nullptr && *stop != 0) return std::unexpected("interrupted");
       if (!told) observer.on_event({InstallEvent::Kind::Waiting, directory, "", "", 0, 0});
       told = true;
       std::this_thread::sleep_for(std::chrono::milliseconds(50));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <atomic>
+#include <expected>
 #include <string>
 
 #include "runtime/install/observer.h"
@@ -33,8 +34,8 @@ class Staging {
 };
 
 // Keeps other runs out of a directory, which is made if need be, and removes what killed ones left staged. `observer`
-// is told when that means to wait; `stop` ends the wait. Not valid, with the fault, where that is not possible.
-runtime::FileHandle lock_directory(const std::string& directory, InstallObserver& observer,
-                                   const std::atomic<int>* stop, std::string& fault);
+// is told when that means to wait; `stop` ends the wait. Fails if that is not possible.
+std::expected<runtime::FileHandle, std::string> lock_directory(const std::string& directory, InstallObserver& observer,
+                                                               const std::atomic<int>* stop);
 
 }  // namespace pravo::install

@@ -42,7 +42,7 @@ std::string system_bundle() {
   for (const char* path :
        {"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem",
         "/etc/pki/tls/cacert.pem", "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", "/etc/ssl/cert.pem"})
-    if (runtime::FileError ignored; std::optional<std::string> text = runtime::read_file(path, ignored)) return *text;
+    if (const auto text = runtime::read_file(path)) return *text;
   return "";
 }
 
@@ -58,16 +58,14 @@ Authorities read_authorities(const std::string& file, const std::string& directo
     for (const std::string& block : certificate_blocks(text))
       if (seen.insert(block).second && (known.contains(block) || is_valid_certificate(block))) out.pem += block;
   };
-  runtime::FileError unreadable;
-  const std::optional<std::string> bundle = file.empty() ? system : runtime::read_file(file, unreadable);
+  const auto bundle = file.empty() ? system : runtime::read_file(file);
   add(bundle.value_or(""));
   if (!file.empty() && out.pem.empty())
     out.problem = bundle ? "SSL_CERT_FILE holds no certificate in PEM" : "SSL_CERT_FILE cannot be read";
   for (const llvm::StringRef directory : llvm::split(directories, ':')) {
     std::error_code error;
     for (fs::directory_iterator it(directory.str(), error), end; !error && it != end; it.increment(error))
-      if (std::error_code ignored; it->is_regular_file(ignored))
-        add(runtime::read_file(it->path(), unreadable).value_or(""));
+      if (std::error_code ignored; it->is_regular_file(ignored)) add(runtime::read_file(it->path()).value_or(""));
   }
   write_log(runtime::LogLevel::Debug, fmt::format("found {} certificate authorities in {} and {}", seen.size(),
                                                   file.empty() ? "the system's bundle" : "SSL_CERT_FILE", directories));

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <ctime>
+#include <expected>
 #include <functional>
 #include <limits>
 #include <map>
@@ -53,23 +54,23 @@ class CredentialCache {
     for (CredentialCache* cache : all) cache->reject(used);
   }
 
-  Outcome<Credential> get(llvm::function_ref<Outcome<Credential>()> fetch) {
+  std::expected<Credential, Failure> get(llvm::function_ref<std::expected<Credential, Failure>()> fetch) {
     constexpr int64_t kMargin = 300;
     constexpr int64_t kPauseAfterFailure = 10;
     const std::lock_guard one_fetch(fetching_);
     std::unique_lock lock(mutex_);
     if (clock_() < next_fetch_) {
       if (current_) return *current_;
-      if (failure_) return *failure_;
+      if (failure_) return std::unexpected(*failure_);
     }
     lock.unlock();
-    Outcome<Credential> fresh = fetch();
+    std::expected<Credential, Failure> fresh = fetch();
     lock.lock();
     const int64_t now = clock_();
-    if (!fresh.failure) {
-      current_ = fresh.value;
+    if (fresh) {
+      current_ = *fresh;
       failure_.reset();
-      next_fetch_ = end_of(fresh.value) - std::clamp<int64_t>((end_of(fresh.value) - now) / 2, 0, kMargin);
+      next_fetch_ = end_of(*fresh) - std::clamp<int64_t>((end_of(*fresh) - now) / 2, 0, kMargin);
       return fresh;
     }
     // What has not expired yet outlasts a short outage of its source.
@@ -79,9 +80,9 @@ class CredentialCache {
     }
     current_.reset();
     // Callers would take a conflict for one of their own request.
-    if (fresh.failure->kind == Failure::Kind::Conflict) fresh.failure->kind = Failure::Kind::Permanent;
+    if (fresh.error().kind == Failure::Kind::Conflict) fresh.error().kind = Failure::Kind::Permanent;
     // The threads that wait here need not each run a program that fails.
-    failure_ = fresh.failure->kind == Failure::Kind::Transient ? std::nullopt : fresh.failure;
+    failure_ = fresh.error().kind == Failure::Kind::Transient ? std::nullopt : status_of(fresh);
     next_fetch_ = now + 2;
     return fresh;
   }

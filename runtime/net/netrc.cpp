@@ -81,11 +81,12 @@ NetrcLogin find_netrc_login(std::string_view host, bool allow_default, const Env
   NetrcLogin login;
   if (!is_named && !home) return login;
   const std::string path = environment.resolve(is_named ? named : fmt::format("{}/.netrc", home.value_or("")));
-  runtime::FileError error;
-  const std::optional<std::string> text = runtime::read_file(path, error);
+  const auto text = runtime::read_file(path);
   if (!text) {
-    login.problem = error.what;
-    if (error.code == 0 && is_named) login.problem = fmt::format("NETRC is set to `{}`, which does not exist", path);
+    if (!text.error().is_missing())
+      login.problem = text.error().what;
+    else if (is_named)
+      login.problem = fmt::format("NETRC is set to `{}`, which does not exist", path);
     return login;
   }
   const std::string_view content = without_byte_order_mark(*text);

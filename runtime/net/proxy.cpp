@@ -60,7 +60,7 @@ std::string proxy_variable(const Environment& environment, llvm::StringRef name)
 }
 
 // A failure quotes nothing, since a malformed password may look like a host.
-Outcome<Proxy> parse_proxy(llvm::StringRef text, std::string_view origin) {
+std::expected<Proxy, Failure> parse_proxy(llvm::StringRef text, std::string_view origin) {
   std::string scheme = install::url_scheme(text);
   if (!scheme.empty()) text = text.drop_front(scheme.size() + 3);
   if (scheme.empty()) scheme = "http";
@@ -73,8 +73,8 @@ Outcome<Proxy> parse_proxy(llvm::StringRef text, std::string_view origin) {
   if (split_host(host).port.empty()) host += is_socks ? ":1080" : scheme == "https" ? ":443" : ":80";
   if (uint16_t port = 0; (!is_socks && scheme != "http" && scheme != "https") || host.starts_with(':') ||
                          llvm::StringRef(split_host(host).port).getAsInteger(10, port))
-    return Failure{Failure::Kind::Permanent,
-                   fmt::format("the URL of the proxy in {} is malformed or not supported", origin)};
+    return std::unexpected(Failure{Failure::Kind::Permanent,
+                                   fmt::format("the URL of the proxy in {} is malformed or not supported", origin)});
   return Proxy{fmt::format("{}://{}", scheme, host), host_start == 0 ? "" : text.take_front(host_start - 1).str(),
                fmt::format("the proxy `{}` of {}", host, origin)};
 }
@@ -89,7 +89,7 @@ bool bypasses_proxy(std::string_view list, const std::string& url) {
   return std::ranges::any_of(entries, [&](llvm::StringRef entry) { return covers_host(entry, host); });
 }
 
-Outcome<Proxy> choose_proxy(const WebOptions& options, const std::string& url) {
+std::expected<Proxy, Failure> choose_proxy(const WebOptions& options, const std::string& url) {
   const Environment& environment = options.environment;
   const bool is_secure = install::url_scheme(url) == "https";
   std::optional<std::string> text = is_secure ? options.https_proxy : options.http_proxy;
@@ -103,8 +103,8 @@ Outcome<Proxy> choose_proxy(const WebOptions& options, const std::string& url) {
   if (text->empty() ||
       bypasses_proxy(options.no_proxy.value_or(environment.get(proxy_variable(environment, "NO_PROXY"))), url))
     return Proxy();
-  Outcome<Proxy> proxy = parse_proxy(llvm::StringRef(*text).trim(), origin);
-  if (proxy.value.login.empty()) proxy.value.login = escape_component(options.proxy_login, ":");
+  std::expected<Proxy, Failure> proxy = parse_proxy(llvm::StringRef(*text).trim(), origin);
+  if (proxy && proxy->login.empty()) proxy->login = escape_component(options.proxy_login, ":");
   return proxy;
 }
 

@@ -1,6 +1,7 @@
 // Chooses the proxy of a request as Go does, so that a setting means the same to pravoc and to the providers.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 
@@ -14,7 +15,7 @@ struct Proxy {
   std::string label{};  // for messages: "the proxy `host:port` of HTTPS_PROXY"
 };
 
-Outcome<Proxy> choose_proxy(const WebOptions& options, const std::string& url);
+std::expected<Proxy, Failure> choose_proxy(const WebOptions& options, const std::string& url);
 // Whether a list in the syntax of NO_PROXY covers a URL.
 bool bypasses_proxy(std::string_view list, const std::string& url);
 

@@ -17,14 +17,14 @@ TEST_CASE("settings are converted, and a failure quotes no value") {
   const Type role = Value::object({{Str("arn"), Value::string("")}, {Str("name"), Value::string("")}}).type();
   const std::vector<Setting> known = {{"key"}, {"retries", Type::number()}, {"role", role}};
   auto conform = [&](std::string_view json) { return conform_settings(known, *decode_json(json)); };
-  const Settings settings(conform(R"({"retries": "3", "role": {"arn": "a"}})").value, Environment({"KEY=k"}, "."));
+  const Settings settings(*conform(R"({"retries": "3", "role": {"arn": "a"}})"), Environment({"KEY=k"}, "."));
   CHECK(settings.number("retries") == 3);
   CHECK(settings.text("key", {"UNSET", "KEY"}) == "k");
   CHECK((settings.nested("role").text("arn") == "a" && !settings.nested("role").has("name")));
   for (const auto& [json, argument] : {std::pair{R"({"retries": "hunter2"})", "retries"},
                                        {R"({"role": {"anr": "hunter2"}})", "role"},
                                        {R"({"kye": "hunter2"})", "kye"}}) {
-    const Failure failure = conform(json).failure.value_or(Failure());
+    const Failure failure = status_of(conform(json)).value_or(Failure());
     CHECK(failure.argument == argument);
     CHECK(failure.what.find("hunter2") == std::string::npos);
   }
@@ -32,17 +32,19 @@ TEST_CASE("settings are converted, and a failure quotes no value") {
 
 TEST_CASE("XML is read whole or not at all") {
   const std::string document = R"(<?xml version="1.0"?><List xmlns="x"><Key>a&amp;b</Key><Key/></List>)";
-  const Outcome<XmlElement> root = parse_xml(document);
-  CHECK((root.value.name == "List" && root.value.text_of("Key") == "a&b" && root.value.children.size() == 2));
-  for (size_t length = 0; length < document.size(); ++length) CHECK(parse_xml(document.substr(0, length)).failure);
-  CHECK(parse_xml(R"(<!DOCTYPE a [<!ENTITY e "x">]><a>&e;</a>)").failure);
+  const std::expected<XmlElement, Failure> root = parse_xml(document);
+  CHECK((root.value().name == "List" && root.value().text_of("Key") == "a&b" && root.value().children.size() == 2));
+  for (size_t length = 0; length < document.size(); ++length)
+    CHECK_FALSE(parse_xml(document.substr(0, length)).has_value());
+  CHECK_FALSE(parse_xml(R"(<!DOCTYPE a [<!ENTITY e "x">]><a>&e;</a>)").has_value());
 }
 
 TEST_CASE("text stays text in URLs and headers") {
   CHECK(escape_component("a b/ü?&%", "/") == "a%20b/%C3%BC%3F%26%25");
   Web web(WebOptions{Environment()});
-  const Outcome<WebResponse> response = web.send({"GET", "http://127.0.0.1:1/", {{"X-Name", "a\r\nX-Other: b"}}});
-  CHECK(response.failure.value_or(Failure()).what.find("newline") != std::string::npos);
+  const std::expected<WebResponse, Failure> response =
+      web.send({"GET", "http://127.0.0.1:1/", {{"X-Name", "a\r\nX-Other: b"}}});
+  CHECK(status_of(response).value_or(Failure()).what.find("newline") != std::string::npos);
 }
 
 TEST_CASE("downloads take the proxy and the netrc file from their environment") {
@@ -78,7 +80,7 @@ TEST_CASE("NO_PROXY covers the hosts that it covers in Go") {
 
 TEST_CASE("a proxy without a port has that of its scheme") {
   const auto url_of = [](const std::string& text) {
-    return choose_proxy({Environment({"HTTPS_PROXY=" + text}, "/")}, "https://state.example.test").value.url;
+    return choose_proxy({Environment({"HTTPS_PROXY=" + text}, "/")}, "https://state.example.test")->url;
   };
   CHECK(url_of("proxy") == "http://proxy:80");
   CHECK(url_of("https://me:a@b@proxy/") == "https://proxy:443");

@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <string_view>
@@ -49,12 +50,8 @@ class Attempts {
 };
 
 inline const Status& status_of(const Status& status) { return status; }
-template <class T>
-const Status& status_of(const Outcome<T>& outcome) {
-  return outcome.failure;
-}
 
-// `request` returns a Status or an Outcome, and must be safe to repeat.
+// `request` returns a Status or a std::expected, and must be safe to repeat.
 template <class Request>
 auto with_retries(const RetryPolicy& policy, Request request) {
   for (Attempts attempts(policy);;) {

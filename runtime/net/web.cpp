@@ -250,18 +250,18 @@ Transfer Web::transfer(const WebRequest& request, const TransferOptions& how) {
     library.append(headers.get(), (value.empty() ? name + ";" : fmt::format("{}: {}", name, value)).c_str());
   }
   if (!has_type) library.append(headers.get(), "Content-Type:");
-  const Outcome<Proxy> proxy = choose_proxy(options_, request.url);
-  if (proxy.failure) return {.error = proxy.failure->what};
+  const std::expected<Proxy, Failure> proxy = choose_proxy(options_, request.url);
+  if (!proxy) return {.error = proxy.error().what};
 
   void* handle = take_handle();
   if (handle == nullptr) return {.error = "libcurl is out of memory"};
   Transfer out;
   std::array<char, CURL_ERROR_SIZE> message{};
   set_request(handle, options_, request, how);
-  set_proxy(handle, proxy.value);
-  if (install::url_scheme(request.url) == "https" || proxy.value.url.starts_with("https")) {
+  set_proxy(handle, *proxy);
+  if (install::url_scheme(request.url) == "https" || proxy->url.starts_with("https")) {
     std::call_once(read_authorities_, [this] { authorities_ = valid_certificates(options_.authorities); });
-    set_tls(handle, options_, authorities_, proxy.value);
+    set_tls(handle, options_, authorities_, *proxy);
   }
   library.set(handle, CURLOPT_ERRORBUFFER, message.data());
   library.set(handle, CURLOPT_HTTPHEADER, headers.get());
@@ -273,7 +273,7 @@ Transfer Web::transfer(const WebRequest& request, const TransferOptions& how) {
     library.set(handle, CURLOPT_PREREQDATA, &attempts);
   }
   runtime::Activity activity = runtime::Activity::call(runtime::loggable_setting(install::url_host(request.url)),
-                                                       logged_request(request, options_, proxy.value));
+                                                       logged_request(request, options_, *proxy));
   const CURLcode code = library.perform(handle);
   long status = 0;
   library.info(handle, CURLINFO_RESPONSE_CODE, &status);
@@ -284,7 +284,7 @@ Transfer Web::transfer(const WebRequest& request, const TransferOptions& how) {
   if (code != CURLE_OK) {
     out.error = attempts > 1 ? "the connection was closed without a reply" : curl_error_text(code, message.data());
     out.cause = attempts > 1 ? Transfer::Cause::Connection : curl_error_cause(code);
-    explain_error(out, handle, code, options_, proxy.value);
+    explain_error(out, handle, code, options_, *proxy);
   } else if (how.certificates_only) {
     out.certificates = server_certificates(handle);
   }
@@ -294,7 +294,7 @@ Transfer Web::transfer(const WebRequest& request, const TransferOptions& how) {
   return out;
 }
 
-Outcome<WebResponse> Web::send(const WebRequest& request) {
+std::expected<WebResponse, Failure> Web::send(const WebRequest& request) {
   constexpr size_t kLargestBody = size_t{2} << 30;
   std::string body;
   auto append = [&](std::string_view part) {
@@ -307,9 +307,11 @@ Outcome<WebResponse> Web::send(const WebRequest& request) {
     done.response.body = std::move(body);
     return std::move(done.response);
   }
-  if (done.cause == Transfer::Cause::NotSent) return Failure{Failure::Kind::Permanent, std::move(done.error)};
-  return Failure{done.cause == Transfer::Cause::Other ? Failure::Kind::Permanent : Failure::Kind::Transient,
-                 fmt::format("the request to `{}` failed: {}", install::url_host(request.url), done.error)};
+  if (done.cause == Transfer::Cause::NotSent)
+    return std::unexpected(Failure{Failure::Kind::Permanent, std::move(done.error)});
+  return std::unexpected(
+      Failure{done.cause == Transfer::Cause::Other ? Failure::Kind::Permanent : Failure::Kind::Transient,
+              fmt::format("the request to `{}` failed: {}", install::url_host(request.url), done.error)});
 }
 
 std::string escape_component(std::string_view text, std::string_view keep) { return percent_encode(text, keep); }

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <map>
 #include <mutex>
@@ -90,7 +91,7 @@ class Web {
   Web& operator=(const Web&) = delete;
 
   // A response of any status is a success. A failure names the host, but no other part of the request.
-  Outcome<WebResponse> send(const WebRequest& request);
+  std::expected<WebResponse, Failure> send(const WebRequest& request);
   // The same, but streams the body.
   Transfer transfer(const WebRequest& request, const TransferOptions& how);
 

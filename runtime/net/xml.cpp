@@ -79,19 +79,20 @@ std::string XmlElement::text_of(std::string_view wanted) const {
   return found == nullptr ? std::string() : found->text;
 }
 
-Outcome<XmlElement> parse_xml(std::string_view document) {
+std::expected<XmlElement, Failure> parse_xml(std::string_view document) {
   static const Expat kExpat;
-  if (!kExpat.fault.empty()) return Failure{Failure::Kind::Permanent, "cannot load libexpat: " + kExpat.fault};
+  if (!kExpat.fault.empty())
+    return std::unexpected(Failure{Failure::Kind::Permanent, "cannot load libexpat: " + kExpat.fault});
   const std::unique_ptr<XML_ParserStruct, decltype(kExpat.free)> parser(kExpat.create(nullptr), kExpat.free);
   if (parser == nullptr || document.size() > INT_MAX)
-    return Failure{Failure::Kind::Permanent, "the response is too large"};
+    return std::unexpected(Failure{Failure::Kind::Permanent, "the response is too large"});
   XmlReading reading{kExpat, parser.get()};
   kExpat.set_data(parser.get(), &reading);
   kExpat.on_elements(parser.get(), start_xml_element, end_xml_element);
   kExpat.on_text(parser.get(), take_xml_text);
   kExpat.on_doctype(parser.get(), refuse_doctype);
   if (kExpat.parse(parser.get(), document.data(), static_cast<int>(document.size()), XML_TRUE) != XML_STATUS_OK)
-    return Failure{Failure::Kind::Transient, "the response is not well-formed XML"};
+    return std::unexpected(Failure{Failure::Kind::Transient, "the response is not well-formed XML"});
   return std::move(reading.open.front().children.front());
 }
 

@@ -1,6 +1,7 @@
 // Reads the small XML documents of storage APIs, with Expat, which is loaded on first use.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,6 @@ struct XmlElement {
 };
 
 // The root element. A malformed or truncated document is a transient failure; one with a DTD is refused.
-Outcome<XmlElement> parse_xml(std::string_view document);
+std::expected<XmlElement, Failure> parse_xml(std::string_view document);
 
 }  // namespace pravo::remote

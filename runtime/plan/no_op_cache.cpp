@@ -29,8 +29,9 @@ std::string seal_of(std::string_view entries, uint64_t serial, std::string_view 
 std::string_view seal_in(std::string_view text) { return text.substr(text.size() - std::min(text.size(), kSealSize)); }
 
 std::optional<std::string> read_cache_file(const std::string& path) {
-  FileError ignored;
-  return is_special_file(path) ? std::nullopt : read_file(path, ignored);
+  if (is_special_file(path)) return std::nullopt;
+  auto text = read_file(path);
+  return text ? std::optional(std::move(*text)) : std::nullopt;
 }
 
 void remove_unused_caches(const std::string& directory) {
@@ -104,14 +105,14 @@ std::string NoOpCache::write(std::string_view text, bool durable) {
   // A run without the state's lock has written it meanwhile, and either run may have disproved the other's entries.
   if (seal_in(read_cache_file(path_).value_or("")) != seal_) text = "";
   remove_unused_caches(directory_);
-  FileError error;
-  if (write_file_atomic(path_, text, {.durable = durable}, error)) {
+  const auto written = write_file_atomic(path_, text, {.durable = durable});
+  if (written) {
     seal_ = seal_in(text);
     return {};
   }
   // A full disk must not preserve disproved entries.
   std::filesystem::remove(path_, ignored);
-  return error.what;
+  return written.error().what;
 }
 
 }  // namespace pravo::runtime

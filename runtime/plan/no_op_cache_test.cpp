@@ -37,8 +37,7 @@ TEST_CASE("no-ops are kept for their state until they expire, and no damage make
   CHECK(open("m", 1).empty());
 
   const std::string path = std::filesystem::directory_iterator(directory.file("c/no-ops"))->path();
-  FileError error;
-  const std::string text = read_file(path, error).value_or("");
+  const std::string text = read_file(path).value_or("");
   for (size_t i = 0; i < text.size(); ++i) {
     std::string flipped = text;
     flipped[i] ^= 1;

@@ -323,7 +323,6 @@ void stream_records(const Plan& plan, StateSchemas& schemas, std::string_view en
 
 bool write_plan(const Plan& plan, StateSchemas& schemas, const std::string& path, Diagnostics& diags,
                 const Cipher* cipher, std::string_view entered) {
-  FileError error;
   WriteOptions options;
   options.durable = false;  // the digest tells a plan that was cut off, and another one is soon made
   auto text = [&](TextSink file) {
@@ -334,16 +333,17 @@ bool write_plan(const Plan& plan, StateSchemas& schemas, const std::string& path
     });
     file(last_record(hash.finish_hex()));
   };
+  std::expected<void, FileError> written;
   if (cipher == nullptr) {
-    if (stream_file_atomic(path, text, options, error)) return true;
+    written = stream_file_atomic(path, text, options);
   } else if (const Result<std::string> sealed = cipher->seal(whole_text(text), Cipher::Content::Other); !sealed.ok()) {
     diags.emit({}, diag::EncryptionFailed, path, sealed.error().message);
     return false;
-  } else if (write_file_atomic(path, *sealed, options, error)) {
-    return true;
+  } else {
+    written = write_file_atomic(path, *sealed, options);
   }
-  diags.emit({}, diag::PlanWriteFailed, error.what);
-  return false;
+  if (!written) diags.emit({}, diag::PlanWriteFailed, written.error().what);
+  return written.has_value();
 }
 
 void discard_plan(const std::string& path) {

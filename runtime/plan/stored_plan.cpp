@@ -25,11 +25,9 @@ std::optional<Plan> read_plan(const std::string& path, Diagnostics& diags, const
 }
 
 std::optional<std::string> read_stored_plan(const std::string& path, Diagnostics& diags) {
-  FileError error;
-  std::optional<std::string> text = read_file(path, error);
-  if (text) return text;
-  diags.emit({}, diag::PlanUnreadable,
-             error.code == 0 ? fmt::format("plan file `{}` does not exist", path) : error.what);
+  auto text = read_file(path);
+  if (text) return std::move(*text);
+  diags.emit({}, diag::PlanUnreadable, (text.error().is_missing() ? "plan " : "") + text.error().what);
   return std::nullopt;
 }
 

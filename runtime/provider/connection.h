@@ -4,6 +4,7 @@
 #pragma once
 
 #include <chrono>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <string>
@@ -51,7 +52,7 @@ class Connection {
 // Loads the shared object, which takes a moment: somebody who waits for a plugin to start has that moment.
 void prepare_connections();
 
-// Null, with `fault`, where the shared object cannot be loaded. The plugin is not spoken to yet.
-std::unique_ptr<Connection> open_connection(const ConnectionOptions& options, std::string& fault);
+// Fails if the shared object cannot be loaded. The plugin is not spoken to yet.
+std::expected<std::unique_ptr<Connection>, std::string> open_connection(const ConnectionOptions& options);
 
 }  // namespace pravo::provider

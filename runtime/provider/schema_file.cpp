@@ -147,22 +147,17 @@ class SchemaFile : public SchemaSource {
  public:
   explicit SchemaFile(std::string text) : text_(std::make_shared<const std::string>(std::move(text))) {}
 
-  bool open(std::string& fault) {
-    Members document;
-    Members providers;
-    if (!members(*text_, document, fault)) return false;
-    if (!document.contains("provider_schemas") && !document.contains("format_version")) {
-      fault = "it has no `provider_schemas`";
-      return false;
-    }
-    if (auto all = document.find("provider_schemas"); all != document.end() && !members(all->second, providers, fault))
-      return false;
-    for (const auto& [address, text] : providers)
-      if (!add(address, text, fault)) {
-        fault = fmt::format("{}: {}", address, fault);
-        return false;
-      }
-    return true;
+  std::expected<void, std::string> open() {
+    const auto document = members(*text_);
+    if (!document) return std::unexpected(document.error());
+    if (!document->contains("provider_schemas") && !document->contains("format_version"))
+      return std::unexpected("it has no `provider_schemas`");
+    const auto providers = members_of(*document, "provider_schemas");
+    if (!providers) return std::unexpected(providers.error());
+    for (const auto& [address, text] : *providers)
+      if (const auto added = add(address, text); !added)
+        return std::unexpected(fmt::format("{}: {}", address, added.error()));
+    return {};
   }
 
   const ProviderSchema* find(std::string_view address) override {
@@ -171,12 +166,10 @@ class SchemaFile : public SchemaSource {
   }
 
  private:
-  static bool members(std::string_view text, Members& out, std::string& fault) {
+  static std::expected<Members, std::string> members(std::string_view text) {
+    Members out;
     JsonReader reader(text);
-    if (reader.peek() != JsonReader::Token::Object) {
-      fault = "expected an object";
-      return false;
-    }
+    if (reader.peek() != JsonReader::Token::Object) return std::unexpected("expected an object");
     JsonString key;
     for (bool more = reader.begin_object(key); more; more = reader.next_in_object(key)) {
       std::string name(key.view());
@@ -185,20 +178,26 @@ class SchemaFile : public SchemaSource {
       if (!reader.skip_value()) break;
       out[std::move(name)] = text.substr(begin, reader.offset() - begin);
     }
-    fault = reader.error();
-    return !reader.failed();
+    if (reader.failed()) return std::unexpected(std::string(reader.error()));
+    return out;
   }
 
-  bool add(const std::string& address, std::string_view text, std::string& fault) {
-    Members parts;
-    if (!members(text, parts, fault)) return false;
+  static std::expected<Members, std::string> members_of(const Members& object, const std::string& name) {
+    const auto found = object.find(name);
+    return found == object.end() ? Members() : members(found->second);
+  }
+
+  std::expected<void, std::string> add(const std::string& address, std::string_view text) {
+    const auto object = members(text);
+    if (!object) return std::unexpected(object.error());
+    const Members& parts = *object;
     ProviderSchema out;
     if (auto provider = parts.find("provider"); provider != parts.end()) {
       Json json = Json::parse(provider->second, nullptr, false);
       SchemaReader reader;
       out.configurable = json.contains("block");
       out.provider = reader.schema(json).block;
-      if (!reader.good) fault = "its configuration schema is malformed";
+      if (!reader.good) return std::unexpected("its configuration schema is malformed");
     }
     out.provider.finish();
     for (auto [name, table] : {std::pair{"resource_schemas", &out.resources},
@@ -207,12 +206,12 @@ class SchemaFile : public SchemaSource {
                                {"list_resource_schemas", &out.list_resources},
                                {"action_schemas", &out.actions},
                                {"resource_identity_schemas", &out.identities}}) {
-      Members types;
-      if (auto part = parts.find(name); part != parts.end() && !members(part->second, types, fault)) return false;
+      auto listed = members_of(parts, name);
+      if (!listed) return std::unexpected(listed.error());
       std::vector<std::string> names;
-      for (const auto& [type, unused] : types) names.push_back(type);
+      for (const auto& [type, unused] : *listed) names.push_back(type);
       const auto parse = table == &out.identities ? &SchemaReader::identity : &SchemaReader::schema;
-      *table = SchemaTable(std::move(names), [types = std::move(types), keep = text_, parse](std::string_view type) {
+      *table = SchemaTable(std::move(names), [types = std::move(*listed), keep = text_, parse](std::string_view type) {
         std::optional<Schema> read;
         auto found = types.find(type);
         if (found == types.end()) return read;
@@ -230,7 +229,7 @@ class SchemaFile : public SchemaSource {
       }
     }
     providers_.emplace(address, std::move(out));
-    return fault.empty();
+    return {};
   }
 
   std::shared_ptr<const std::string> text_;
@@ -239,20 +238,16 @@ class SchemaFile : public SchemaSource {
 
 }  // namespace
 
-std::unique_ptr<SchemaSource> parse_schemas(std::string text, std::string& fault) {
+std::expected<std::unique_ptr<SchemaSource>, std::string> parse_schemas(std::string text) {
   auto out = std::make_unique<SchemaFile>(std::move(text));
-  if (!out->open(fault)) return nullptr;
+  if (const auto opened = out->open(); !opened) return std::unexpected(opened.error());
   return out;
 }
 
-std::unique_ptr<SchemaSource> read_schema_file(const std::string& path, std::string& fault) {
-  runtime::FileError error;
-  std::optional<std::string> text = runtime::read_file(path, error);
-  if (!text) {
-    fault = "it cannot be read";
-    return nullptr;
-  }
-  return parse_schemas(*std::move(text), fault);
+std::expected<std::unique_ptr<SchemaSource>, std::string> read_schema_file(const std::string& path) {
+  auto text = runtime::read_file(path);
+  if (!text) return std::unexpected("it cannot be read");
+  return parse_schemas(*std::move(text));
 }
 
 const ProviderSchema* SchemaSources::find(std::string_view address) {

@@ -1,6 +1,7 @@
 // Schemas from a file in the shape of `terraform providers schema -json`.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -12,10 +13,10 @@
 namespace pravo::provider {
 
 // The providers of a file's text. Only the schemas that somebody asks for are read, so that a file of megabytes costs
-// little. Null, with `fault`, where the text is no such document.
-std::unique_ptr<SchemaSource> parse_schemas(std::string text, std::string& fault);
+// little. Fails if the text is no such document.
+std::expected<std::unique_ptr<SchemaSource>, std::string> parse_schemas(std::string text);
 // The same of a file.
-std::unique_ptr<SchemaSource> read_schema_file(const std::string& path, std::string& fault);
+std::expected<std::unique_ptr<SchemaSource>, std::string> read_schema_file(const std::string& path);
 
 // Several sources as one: the first that knows a provider answers.
 class SchemaSources : public SchemaSource {

@@ -2,6 +2,7 @@
 // an index in front, are the file that later runs map into memory.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <optional>
 #include <string>
@@ -72,8 +73,8 @@ class SchemaStore {
 // Writes a file of a cache in one step, for this user alone. False: it was not written, and what was there is.
 bool replace_file(const std::string& path, std::string_view contents);
 
-// The schemas in a store, which are read one by one as they are asked for. Nothing, with `fault`, where that of the
+// The schemas in a store, which are read one by one as they are asked for. Fails if that of the
 // provider's own configuration is malformed.
-std::optional<ProviderSchema> open_schemas(const std::shared_ptr<const SchemaStore>& store, std::string& fault);
+std::expected<ProviderSchema, std::string> open_schemas(const std::shared_ptr<const SchemaStore>& store);
 
 }  // namespace pravo::provider

@@ -1,6 +1,7 @@
 // The other end of a Connection: a gRPC server in a plugin of ours, methods by name and messages as bytes.
 #pragma once
 
+#include <expected>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -32,7 +33,7 @@ class Server {
   virtual ~Server() = default;  // ends it; calls under way are cut off
 };
 
-// Null, with `fault`, where the socket cannot be had.
-std::unique_ptr<Server> open_server(ServerOptions options, std::string& fault);
+// Fails if the socket cannot be had.
+std::expected<std::unique_ptr<Server>, std::string> open_server(ServerOptions options);
 
 }  // namespace pravo::provider

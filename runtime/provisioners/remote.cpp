@@ -251,8 +251,7 @@ ProvisionerResult Remote::put_path(const fs::path& source, const std::string& de
   std::error_code error;
   fs::file_status status = fs::status(source, error);
   if (fs::is_directory(status)) return put_directory(source, destination);
-  FileError why;
-  std::optional<std::string> text = fs::is_regular_file(status) ? read_file(source.string(), why) : std::nullopt;
+  const auto text = fs::is_regular_file(status) ? read_file(source.string()) : std::unexpected(FileError());
   if (!text) return {false, "cannot read a file in `source`", ""};
   return put_file(*text, static_cast<unsigned>(status.permissions()) & 0777, destination);
 }

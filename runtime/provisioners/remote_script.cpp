@@ -23,9 +23,7 @@ ProvisionerResult add_script(std::string_view text, std::vector<std::string>& sc
 }
 
 ProvisionerResult add_script_file(const Value& path, std::vector<std::string>& scripts) {
-  FileError error;
-  const std::optional<std::string> text =
-      path.is_null() ? std::nullopt : read_file(std::string(path.as_string()), error);
+  const auto text = path.is_null() ? std::unexpected(FileError()) : read_file(std::string(path.as_string()));
   if (!text) return {false, "cannot read a script", "paths are relative to the working directory"};
   return add_script(*text, scripts);
 }

@@ -186,9 +186,11 @@ std::vector<KnownHostsFile> read_known_hosts_files() {
   std::vector<KnownHostsFile> out;
   for (const std::string name :
        {"~/.ssh/known_hosts", "~/.ssh/known_hosts2", "/etc/ssh/ssh_known_hosts", "/etc/ssh/ssh_known_hosts2"}) {
-    runtime::FileError error;
-    auto text = runtime::read_file(name.starts_with('~') ? home_of_user() + name.substr(1) : name, error);
-    if (text || (error.code != 0 && error.code != ENOTDIR)) out.push_back({name, std::move(text)});
+    auto text = runtime::read_file(name.starts_with('~') ? home_of_user() + name.substr(1) : name);
+    if (text)
+      out.push_back({name, std::move(*text)});
+    else if (!text.error().is_missing() && text.error().code != ENOTDIR)
+      out.push_back({name, std::nullopt});
   }
   return out;
 }

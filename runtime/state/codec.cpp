@@ -17,8 +17,8 @@ class StateV4Codec : public StateCodec {
                               StateSchemas& schemas) const override {
     return format_instance(resource, instance, schemas);
   }
-  std::optional<State> decode_instances(const std::vector<std::string_view>& records, std::string& why) const override {
-    return parse_resources(records, why);
+  std::expected<State, std::string> decode_instances(const std::vector<std::string_view>& records) const override {
+    return parse_resources(records);
   }
   const AddressSyntax& addresses() const override { return terraform_addresses(); }
 };

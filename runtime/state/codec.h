@@ -1,6 +1,7 @@
 // Converts between a State and the document that a backend stores.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,8 +23,7 @@ class StateCodec {
   // The records of the journal: one instance each, as one JSON value on one line.
   virtual std::string encode_instance(const StateResource& resource, const StateInstance& instance,
                                       StateSchemas& schemas) const = 0;
-  virtual std::optional<State> decode_instances(const std::vector<std::string_view>& records,
-                                                std::string& why) const = 0;
+  virtual std::expected<State, std::string> decode_instances(const std::vector<std::string_view>& records) const = 0;
   virtual const AddressSyntax& addresses() const = 0;
   // Whether its documents hold State::transactions.
   virtual bool has_transactions() const { return false; }

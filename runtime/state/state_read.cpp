@@ -439,15 +439,14 @@ uint64_t peek_version(std::string_view text) {
 
 }  // namespace
 
-std::optional<State> parse_resources(const std::vector<std::string_view>& resources, std::string& why,
-                                     const AddressSyntax& syntax) {
+std::expected<State, std::string> parse_resources(const std::vector<std::string_view>& resources,
+                                                  const AddressSyntax& syntax) {
   std::string text = fmt::format("{{\"version\":{},\"resources\":[{}]}}", kStateVersion, fmt::join(resources, ","));
   State state;
   state.addresses = &syntax;
   StateParser parser(text);
   if (parser.run(state)) return state;
-  why = parser.error();
-  return std::nullopt;
+  return std::unexpected(parser.error());
 }
 
 std::optional<State> parse_state(std::string_view text, std::string_view name, Diagnostics& diags,

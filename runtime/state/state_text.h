@@ -1,6 +1,7 @@
 // The state file's text.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 
@@ -39,8 +40,8 @@ void stream_state(const State& state, StateSchemas& schemas, StateLayout layout,
 // A resource as the file's text has it, with this instance alone, in one line.
 std::string format_instance(const StateResource& resource, const StateInstance& instance, StateSchemas& schemas);
 
-// Resources in that form, as a state without anything else. Nothing, with the reason, where one is damaged.
-std::optional<State> parse_resources(const std::vector<std::string_view>& resources, std::string& why,
-                                     const AddressSyntax& syntax = terraform_addresses());
+// Resources in that form, as a state without anything else. The error says why one is damaged.
+std::expected<State, std::string> parse_resources(const std::vector<std::string_view>& resources,
+                                                  const AddressSyntax& syntax = terraform_addresses());
 
 }  // namespace pravo::runtime

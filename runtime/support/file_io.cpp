@@ -42,10 +42,9 @@ std::string error_text(int code) {
 
 namespace {
 
-bool fail(FileError& error, std::string_view verb, const std::string& path) {
-  int code = errno;
-  error = {code, fmt::format("cannot {} `{}`: {}", verb, path, error_text(code))};
-  return false;
+std::unexpected<FileError> errno_failure(std::string_view verb, const std::string& path) {
+  const int code = errno;
+  return std::unexpected(FileError{code, fmt::format("cannot {} `{}`: {}", verb, path, error_text(code))});
 }
 
 // A link may lead to a file that is yet to be made.
@@ -91,15 +90,15 @@ constexpr uint64_t kMaxFile = uint64_t{1} << 32;
 // A device or a pipe may never end.
 constexpr uint64_t kMaxStream = uint64_t{64} << 20;
 
-bool write_in_place(const std::string& path, std::string_view contents, mode_t mode, FileError& error) {
+std::expected<void, FileError> write_in_place(const std::string& path, std::string_view contents, mode_t mode) {
   FileHandle fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, mode));
-  if (!fd.valid() || !write_all(fd.get(), contents)) return fail(error, "write", path);
+  if (!fd.valid() || !write_all(fd.get(), contents)) return errno_failure("write", path);
   // A pipe or a device has neither an end to cut nor a disk to reach.
   struct stat info {};
-  if (::fstat(fd.get(), &info) == 0 && !S_ISREG(info.st_mode)) return true;
+  if (::fstat(fd.get(), &info) == 0 && !S_ISREG(info.st_mode)) return {};
   if (::ftruncate(fd.get(), static_cast<off_t>(contents.size())) != 0 || ::fsync(fd.get()) != 0)
-    return fail(error, "write", path);
-  return true;
+    return errno_failure("write", path);
+  return {};
 }
 
 }  // namespace
@@ -125,24 +124,17 @@ bool sync_directory(const std::string& directory) {
   return fd.valid() && ::fsync(fd.get()) == 0;
 }
 
-std::optional<std::string> read_file(const std::string& path, FileError& error) {
-  error = {};
+std::expected<std::string, FileError> read_file(const std::string& path) {
   FileHandle fd(open_to_read(path));
-  if (!fd.valid()) {
-    if (errno != ENOENT) fail(error, "read", path);
-    return std::nullopt;
-  }
+  if (!fd.valid() && errno == ENOENT)
+    return std::unexpected(FileError{ENOENT, fmt::format("file `{}` does not exist", path)});
   struct stat info {};
-  if (::fstat(fd.get(), &info) != 0) {
-    fail(error, "read", path);
-    return std::nullopt;
-  }
+  if (!fd.valid() || ::fstat(fd.get(), &info) != 0) return errno_failure("read", path);
   const bool regular = S_ISREG(info.st_mode);
   const uint64_t limit = regular ? kMaxFile : kMaxStream;
   auto too_large = [&] {
-    error = {EFBIG, fmt::format("cannot read `{}`: it {} larger than {} MiB", path,
-                                regular ? "is" : "is not a regular file and is", limit >> 20)};
-    return std::nullopt;
+    return std::unexpected(FileError{EFBIG, fmt::format("cannot read `{}`: it {} larger than {} MiB", path,
+                                                        regular ? "is" : "is not a regular file and is", limit >> 20)});
   };
   if (regular && static_cast<uint64_t>(info.st_size) > limit) return too_large();
   std::string out;
@@ -151,47 +143,50 @@ std::optional<std::string> read_file(const std::string& path, FileError& error) 
   while (true) {
     ssize_t n = ::read(fd.get(), buffer, sizeof buffer);
     if (n < 0 && errno == EINTR) continue;
-    if (n < 0) {
-      fail(error, "read", path);
-      return std::nullopt;
-    }
+    if (n < 0) return errno_failure("read", path);
     if (n == 0) return out;
     if (out.size() + static_cast<size_t>(n) > limit) return too_large();
     out.append(buffer, static_cast<size_t>(n));
   }
 }
 
-bool write_file_atomic(const std::string& path, std::string_view contents, const WriteOptions& options,
-                       FileError& error) {
-  return stream_file_atomic(
-      path, [&](TextSink sink) { sink(contents); }, options, error);
+std::expected<std::string, FileError> read_file_or_empty(const std::string& path) {
+  std::expected<std::string, FileError> text = read_file(path);
+  if (!text && text.error().is_missing()) return std::string();
+  return text;
 }
 
-bool stream_file_atomic(const std::string& path, TextSource contents, const WriteOptions& options, FileError& error) {
-  error = {};
+std::expected<void, FileError> write_file_atomic(const std::string& path, std::string_view contents,
+                                                 const WriteOptions& options) {
+  return stream_file_atomic(
+      path, [&](TextSink sink) { sink(contents); }, options);
+}
+
+std::expected<void, FileError> stream_file_atomic(const std::string& path, TextSource contents,
+                                                  const WriteOptions& options) {
   struct stat old {};
   // /dev/fd/N of a pipe or of a file without a name is a link whose text is no path.
   const bool is_unnamed = ::stat(path.c_str(), &old) == 0 && (old.st_nlink == 0 || S_ISFIFO(old.st_mode));
   if (is_unnamed && (path.starts_with("/dev/") || path.starts_with("/proc/")))
-    return write_in_place(path, whole_text(contents), options.new_mode, error);
+    return write_in_place(path, whole_text(contents), options.new_mode);
   std::string target = follow_links(path);
   bool exists = ::stat(target.c_str(), &old) == 0;
   mode_t mode = exists ? old.st_mode & 07777 : options.new_mode;
   // Whoever names a pipe or a device wants it written to, not replaced.
-  if (exists && !S_ISREG(old.st_mode)) return write_in_place(target, whole_text(contents), mode, error);
+  if (exists && !S_ISREG(old.st_mode)) return write_in_place(target, whole_text(contents), mode);
 
   std::string name = fmt::format("{}/.{}.new-XXXXXX", directory_of(target), base_name_of(target));
   FileHandle fd(::mkostemp(name.data(), O_CLOEXEC));
   if (!fd.valid()) {
     // A file in a directory that takes no other can only be written over.
     if (exists && (errno == EACCES || errno == EPERM || errno == EROFS))
-      return write_in_place(target, whole_text(contents), mode, error);
-    return fail(error, "create a temporary file next to", target);
+      return write_in_place(target, whole_text(contents), mode);
+    return errno_failure("create a temporary file next to", target);
   }
   auto discard = [&](std::string_view verb) {
-    fail(error, verb, target);
+    std::unexpected<FileError> failure = errno_failure(verb, target);
     ::unlink(name.c_str());
-    return false;
+    return failure;
   };
   // Another user's file stays theirs where we may give it away; it is no fault where we may not.
   if (exists && (old.st_uid != ::geteuid() || old.st_gid != ::getegid()) &&
@@ -209,13 +204,13 @@ bool stream_file_atomic(const std::string& path, TextSource contents, const Writ
   if (::rename(name.c_str(), target.c_str()) != 0) {
     if (errno != EBUSY) return discard("replace");
     // The copy beside it is whole, should this be cut off half way.
-    const std::optional<std::string> text = read_file(name, error);
-    const bool written = text && write_in_place(target, *text, mode, error);
+    auto written =
+        read_file(name).and_then([&](const std::string& text) { return write_in_place(target, text, mode); });
     ::unlink(name.c_str());
     return written;
   }
   if (options.durable) sync_directory(directory_of(target));
-  return true;
+  return {};
 }
 
 void remove_unfinished(const std::string& path) {

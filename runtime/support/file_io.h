@@ -1,6 +1,8 @@
 // Files that must not be lost: reading whole files, writing by way of a new file that replaces the old one.
 #pragma once
 
+#include <cerrno>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,14 +36,18 @@ class FileHandle {
 struct FileError {
   int code = 0;      // errno
   std::string what;  // "cannot rename `x`: permission denied"
+
+  bool is_missing() const { return code == ENOENT; }
 };
 
 // Words for an errno, lower case.
 std::string error_text(int code);
 
-// The contents, or nothing where there is no such file. On other failures `error.code` is set, also for what has no
-// sensible size: more than 4 GiB, or more than 64 MiB from a pipe or a device, which may never end.
-std::optional<std::string> read_file(const std::string& path, FileError& error);
+// Fails also for a file that has no sensible size: more than 4 GiB, or more than 64 MiB from a pipe or a device, which
+// may never end.
+std::expected<std::string, FileError> read_file(const std::string& path);
+// As read_file(), but a missing file is an empty one.
+std::expected<std::string, FileError> read_file_or_empty(const std::string& path);
 
 struct WriteOptions {
   mode_t new_mode = 0600;  // of a file that is not there yet; an existing one keeps its mode (and owner, if it can)
@@ -52,11 +58,12 @@ struct WriteOptions {
 
 // Replaces a file as a whole: writes a new one beside it, syncs, renames, syncs the directory. Symbolic links are
 // followed. Where the directory cannot take a new file (a single mounted file, a read-only directory), writes in
-// place. True: the file is on the disk.
-bool write_file_atomic(const std::string& path, std::string_view contents, const WriteOptions& options,
-                       FileError& error);
+// place. After a success, the file is on the disk.
+std::expected<void, FileError> write_file_atomic(const std::string& path, std::string_view contents,
+                                                 const WriteOptions& options = {});
 // The same of a text that is made meanwhile, at most once. The old file is untouched until `contents` has returned.
-bool stream_file_atomic(const std::string& path, TextSource contents, const WriteOptions& options, FileError& error);
+std::expected<void, FileError> stream_file_atomic(const std::string& path, TextSource contents,
+                                                  const WriteOptions& options = {});
 
 // Removes the temporary files of such a write whose process was killed. They may hold secrets.
 void remove_unfinished(const std::string& path);

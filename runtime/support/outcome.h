@@ -1,7 +1,8 @@
-// The result of a request to a remote service.
+// Why a request to a remote service has failed.
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <utility>
@@ -26,12 +27,8 @@ struct Failure {
 using Status = std::optional<Failure>;
 
 template <class T>
-struct [[nodiscard]] Outcome {
-  Outcome(T result) : value(std::move(result)) {}    // NOLINT(google-explicit-constructor)
-  Outcome(Failure why) : failure(std::move(why)) {}  // NOLINT(google-explicit-constructor)
-
-  T value{};
-  Status failure;
-};
+Status status_of(const std::expected<T, Failure>& result) {
+  return result ? Status() : result.error();
+}
 
 }  // namespace pravo::remote

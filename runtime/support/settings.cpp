@@ -20,7 +20,7 @@ std::string unknown_setting(std::string_view name, const std::vector<std::string
 }
 
 // convert() would drop a misspelled attribute of an object, and refuse one that is left out.
-Outcome<Value> conform_setting(const Value& given, const Type& type) {
+std::expected<Value, Failure> conform_setting(const Value& given, const Type& type) {
   if (type.kind() == TypeKind::Object && given.is_keyed()) {
     std::vector<Setting> members;
     members.reserve(type.keys().size());
@@ -30,28 +30,30 @@ Outcome<Value> conform_setting(const Value& given, const Type& type) {
   // The error of a marked value quotes nothing of it.
   Result<Value> converted = convert(given.with_marks(MarkSet::Sensitive), type);
   if (converted.ok()) return converted->without_deep_marks();
-  return Failure{Failure::Kind::Permanent, converted.error().message};
+  return std::unexpected(Failure{Failure::Kind::Permanent, converted.error().message});
 }
 
 }  // namespace
 
-Outcome<Value> conform_settings(std::span<const Setting> settings, const Value& given) {
-  if (!given.is_null() && !given.is_keyed()) return Failure{Failure::Kind::Permanent, "an object is required"};
+std::expected<Value, Failure> conform_settings(std::span<const Setting> settings, const Value& given) {
+  if (!given.is_null() && !given.is_keyed())
+    return std::unexpected(Failure{Failure::Kind::Permanent, "an object is required"});
   std::vector<std::string_view> names(settings.size());
   std::ranges::transform(settings, names.begin(), &Setting::name);
   for (size_t i = 0; !given.is_null() && i < given.length(); ++i)
     if (const std::string_view name = given.key(i).view();
         std::ranges::count(names, name) == 0 && !given.element(i).is_null())
-      return Failure{Failure::Kind::Permanent, unknown_setting(name, names), std::string(name)};
+      return std::unexpected(Failure{Failure::Kind::Permanent, unknown_setting(name, names), std::string(name)});
   std::vector<std::pair<Str, Value>> entries;
   entries.reserve(settings.size());
   for (const Setting& setting : settings) {
     const Value* value = given.is_null() ? nullptr : given.find(setting.name);
-    Outcome<Value> converted = conform_setting(value == nullptr ? Value() : *value, setting.type);
-    if (converted.failure)
-      return Failure{Failure::Kind::Permanent, fmt::format("`{}`: {}", setting.name, converted.failure->what),
-                     std::string(setting.name)};
-    entries.emplace_back(Str(setting.name), std::move(converted.value));
+    std::expected<Value, Failure> converted = conform_setting(value == nullptr ? Value() : *value, setting.type);
+    if (!converted)
+      return std::unexpected(Failure{Failure::Kind::Permanent,
+                                     fmt::format("`{}`: {}", setting.name, converted.error().what),
+                                     std::string(setting.name)});
+    entries.emplace_back(Str(setting.name), std::move(*converted));
   }
   return Value::object(std::move(entries));
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <initializer_list>
 #include <map>
 #include <optional>
@@ -25,7 +26,7 @@ struct Setting {
 
 // `given` as an object with all of `settings`, converted, null where unset and without marks. A failure names the
 // setting but no value.
-Outcome<Value> conform_settings(std::span<const Setting> settings, const Value& given);
+std::expected<Value, Failure> conform_settings(std::span<const Setting> settings, const Value& given);
 
 // Reads such an object. An unset or empty argument falls back to the first of `variables` that is set in the
 // environment.

@@ -1,6 +1,7 @@
 // A remote backend in memory, whose requests a test can make fail.
 #pragma once
 
+#include <expected>
 #include <functional>
 #include <map>
 #include <memory>
@@ -30,9 +31,13 @@ struct MemoryServer {
     const std::lock_guard guard(mutex);
     const Fault now = fault(request);
     if (now == Fault::None) return work();
-    if (now == Fault::ReplyLost) static_cast<void>(work());
-    return remote::Failure{now == Fault::Denied ? remote::Failure::Kind::Denied : remote::Failure::Kind::Transient,
-                           "injected"};
+    if (now == Fault::ReplyLost) std::ignore = work();
+    remote::Failure failure{now == Fault::Denied ? remote::Failure::Kind::Denied : remote::Failure::Kind::Transient,
+                            "injected"};
+    if constexpr (std::is_same_v<Result, remote::Status>)
+      return failure;
+    else
+      return std::unexpected(failure);
   }
 };
 
@@ -40,16 +45,16 @@ class MemorySideStore final : public remote::SideStore {
  public:
   explicit MemorySideStore(MemoryServer& server) : server_(server) {}
 
-  remote::Outcome<std::vector<std::string>> list() override {
-    return server_.serve<remote::Outcome<std::vector<std::string>>>("side list", [&] {
+  std::expected<std::vector<std::string>, remote::Failure> list() override {
+    return server_.serve<std::expected<std::vector<std::string>, remote::Failure>>("side list", [&] {
       std::vector<std::string> names;
       names.reserve(server_.side.size());
       for (const auto& [name, text] : server_.side) names.push_back(name);
       return names;
     });
   }
-  remote::Outcome<std::optional<std::string>> get(const std::string& name) override {
-    return server_.serve<remote::Outcome<std::optional<std::string>>>(
+  std::expected<std::optional<std::string>, remote::Failure> get(const std::string& name) override {
+    return server_.serve<std::expected<std::optional<std::string>, remote::Failure>>(
         "side get", [&] { return server_.side.contains(name) ? std::optional(server_.side[name]) : std::nullopt; });
   }
   remote::Status put(const std::string& name, std::string_view data) override {
@@ -74,19 +79,20 @@ class MemoryClient final : public remote::Client {
   explicit MemoryClient(MemoryServer& server) : server_(server), side_(server) {}
 
   std::string name() const override { return "memory"; }
-  remote::Outcome<remote::Stored> get() override {
-    return server_.serve<remote::Outcome<remote::Stored>>("get", [&] {
+  std::expected<remote::Stored, remote::Failure> get() override {
+    return server_.serve<std::expected<remote::Stored, remote::Failure>>("get", [&] {
       return remote::Stored{server_.data, std::to_string(server_.version)};
     });
   }
-  remote::Outcome<std::string> put(std::string_view data, const remote::Stored& base) override {
-    return server_.serve<remote::Outcome<std::string>>("put", [&]() -> remote::Outcome<std::string> {
-      if (base.version != std::to_string(server_.version))
-        return remote::Failure{remote::Failure::Kind::Conflict, "stale"};
-      server_.data = data;
-      ++server_.writes;
-      return std::to_string(++server_.version);
-    });
+  std::expected<std::string, remote::Failure> put(std::string_view data, const remote::Stored& base) override {
+    return server_.serve<std::expected<std::string, remote::Failure>>(
+        "put", [&]() -> std::expected<std::string, remote::Failure> {
+          if (base.version != std::to_string(server_.version))
+            return std::unexpected(remote::Failure{remote::Failure::Kind::Conflict, "stale"});
+          server_.data = data;
+          ++server_.writes;
+          return std::to_string(++server_.version);
+        });
   }
   remote::Status remove() override {
     return server_.serve<remote::Status>("remove", [&] {
@@ -96,15 +102,15 @@ class MemoryClient final : public remote::Client {
   }
 
   bool has_lock() const override { return true; }
-  remote::Outcome<remote::LockAttempt> lock(const runtime::LockInfo& info) override {
-    return server_.serve<remote::Outcome<remote::LockAttempt>>("lock", [&] {
+  std::expected<remote::LockAttempt, remote::Failure> lock(const runtime::LockInfo& info) override {
+    return server_.serve<std::expected<remote::LockAttempt, remote::Failure>>("lock", [&] {
       id_ = info.id;
       if (!server_.lock) server_.lock = info;
       return remote::LockAttempt{is_holder(), server_.lock.value_or(info)};
     });
   }
-  remote::Outcome<bool> holds_lock() override {
-    return server_.serve<remote::Outcome<bool>>("holds lock", [&] { return is_holder(); });
+  std::expected<bool, remote::Failure> holds_lock() override {
+    return server_.serve<std::expected<bool, remote::Failure>>("holds lock", [&] { return is_holder(); });
   }
   remote::Status unlock() override {
     return server_.serve<remote::Status>("unlock", [&] {
@@ -112,8 +118,9 @@ class MemoryClient final : public remote::Client {
       return std::nullopt;
     });
   }
-  remote::Outcome<std::optional<runtime::LockInfo>> holder() override {
-    return server_.serve<remote::Outcome<std::optional<runtime::LockInfo>>>("holder", [&] { return server_.lock; });
+  std::expected<std::optional<runtime::LockInfo>, remote::Failure> holder() override {
+    return server_.serve<std::expected<std::optional<runtime::LockInfo>, remote::Failure>>(
+        "holder", [&] { return server_.lock; });
   }
   remote::Status force_unlock(const std::string& id) override {
     return server_.serve<remote::Status>("force unlock", [&]() -> remote::Status {
@@ -138,7 +145,7 @@ class MemoryRemote final : public remote::Backend {
  public:
   MemoryServer server;
 
-  remote::Outcome<std::vector<std::string>> workspaces() override { return std::vector<std::string>(); }
+  std::expected<std::vector<std::string>, remote::Failure> workspaces() override { return std::vector<std::string>(); }
   std::unique_ptr<remote::Client> open(const std::string& /*workspace*/) override {
     return std::make_unique<MemoryClient>(server);
   }

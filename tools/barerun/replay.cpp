@@ -113,13 +113,12 @@ std::string record(const provider::PluginOptions& plugin, const std::string& pat
     }
     return provider::CallStatus();
   };
-  std::string error;
-  std::unique_ptr<provider::Server> server = provider::open_server(options, error);
-  if (server == nullptr) return error;
+  auto server = provider::open_server(options);
+  if (!server) return server.error();
   serve(fmt::format(R"({{"{}": {{"Protocol": "grpc", "ProtocolVersion": {}, "Test": true, )"
                     R"("Addr": {{"Network": "unix", "String": "{}"}}}}}})",
                     plugin.address, session->protocol(), options.socket));
-  server.reset();
+  server->reset();
   return write_recording(path, calls) ? std::string() : fmt::format("cannot write {}", path);
 }
 

@@ -61,10 +61,8 @@ bool asks_for_json(const std::vector<std::string>& arguments) {
 
 // Who starts a provider in a debugger wants that one, and none that would be started in its place. Empty: all is well.
 std::string fault_of_reattach() {
-  std::string fault;
   const char* running = std::getenv("TF_REATTACH_PROVIDERS");
-  if (running != nullptr && *running != '\0') provider::parse_reattach(running, fault);
-  return fault;
+  return running != nullptr && *running != '\0' ? provider::parse_reattach(running).error_or("") : "";
 }
 
 // The same for who wants providers of this program. Empty: all is well.

@@ -19,10 +19,11 @@ class ContainerBackend final : public Backend {
         prefix_(blob_of(key_, "")),
         snapshots_(settings.flag("snapshot", {"ARM_SNAPSHOT"})) {}
 
-  Outcome<std::vector<std::string>> workspaces() override {
-    Outcome<std::vector<std::string>> names = list_blobs(*account_, container_, prefix_);
-    for (std::string& name : names.value) name.erase(0, prefix_.size());
-    std::erase_if(names.value, [](const std::string& name) { return name.empty() || name.find('/') != name.npos; });
+  std::expected<std::vector<std::string>, Failure> workspaces() override {
+    std::expected<std::vector<std::string>, Failure> names = list_blobs(*account_, container_, prefix_);
+    if (!names) return names;
+    for (std::string& name : *names) name.erase(0, prefix_.size());
+    std::erase_if(*names, [](const std::string& name) { return name.empty() || name.find('/') != name.npos; });
     return names;
   }
 
@@ -42,19 +43,20 @@ class ContainerBackend final : public Backend {
 
 }  // namespace
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings) {
   for (const char* name : {"storage_account_name", "container_name", "key"})
     if (settings.text(name).empty())
-      return Failure{Failure::Kind::Permanent, fmt::format("`{}` is required", name), name};
+      return std::unexpected(Failure{Failure::Kind::Permanent, fmt::format("`{}` is required", name), name});
   if (settings.text("container_name").find('/') != std::string::npos)
-    return Failure{Failure::Kind::Permanent, "`container_name` cannot contain `/`", "container_name"};
+    return std::unexpected(Failure{Failure::Kind::Permanent, "`container_name` cannot contain `/`", "container_name"});
   // OpenTofu 1.12 reads these. A write without them would store the state under another key than the one asked for.
   for (const char* variable : {"ARM_CUSTOMER_PROVIDED_KEY", "ARM_ENCRYPTION_SCOPE"})
     if (!settings.environment().get(variable).empty())
-      return Failure{Failure::Kind::Permanent, fmt::format("{} is set, but is not supported", variable)};
-  Outcome<std::shared_ptr<azure::StorageAccount>> account = azure::StorageAccount::configure(settings);
-  if (account.failure) return *account.failure;
-  return std::shared_ptr<Backend>(std::make_shared<ContainerBackend>(std::move(account.value), settings));
+      return std::unexpected(
+          Failure{Failure::Kind::Permanent, fmt::format("{} is set, but is not supported", variable)});
+  std::expected<std::shared_ptr<azure::StorageAccount>, Failure> account = azure::StorageAccount::configure(settings);
+  if (!account) return std::unexpected(account.error());
+  return std::shared_ptr<Backend>(std::make_shared<ContainerBackend>(std::move(*account), settings));
 }
 
 }  // namespace pravo::remote::azurerm

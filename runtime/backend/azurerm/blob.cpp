@@ -46,21 +46,22 @@ azure::BlobRequest upload(const std::string& path, std::string_view data, azure:
 
 }  // namespace
 
-Outcome<std::vector<std::string>> list_blobs(azure::StorageAccount& account, const std::string& container,
-                                             const std::string& prefix) {
+std::expected<std::vector<std::string>, Failure> list_blobs(azure::StorageAccount& account,
+                                                            const std::string& container, const std::string& prefix) {
   const std::string name = runtime::visible_line(fmt::format("azurerm://{}/{}", account.name(), container));
   std::vector<std::string> names;
   azure::BlobRequest request{"GET", '/' + container, {{"restype", "container"}, {"comp", "list"}, {"prefix", prefix}}};
   while (true) {
-    const Outcome<WebResponse> reply = account.send(request);
-    if (reply.failure) return *reply.failure;
-    if (reply.value.status != 200) return service_failure(reply.value, "list", name);
-    const Outcome<XmlElement> page = parse_xml(reply.value.body);
-    if (page.failure) return *page.failure;
-    const XmlElement* blobs = page.value.child("Blobs");
-    const std::string next = page.value.text_of("NextMarker");
+    const std::expected<WebResponse, Failure> reply = account.send(request);
+    if (!reply) return std::unexpected(reply.error());
+    if (reply->status != 200) return std::unexpected(service_failure(*reply, "list", name));
+    const std::expected<XmlElement, Failure> page = parse_xml(reply->body);
+    if (!page) return std::unexpected(page.error());
+    const XmlElement* blobs = page->child("Blobs");
+    const std::string next = page->text_of("NextMarker");
     if (blobs == nullptr || (!next.empty() && next == request.query["marker"]))
-      return Failure{Failure::Kind::Transient, fmt::format("cannot list `{}`: the reply is malformed", name)};
+      return std::unexpected(
+          Failure{Failure::Kind::Transient, fmt::format("cannot list `{}`: the reply is malformed", name)});
     for (const XmlElement& blob : blobs->children) {
       const XmlElement* properties = blob.child("Properties");
       if (blob.text_of("Name").starts_with(prefix) &&
@@ -75,68 +76,72 @@ Outcome<std::vector<std::string>> list_blobs(azure::StorageAccount& account, con
 Blob::Blob(azure::StorageAccount& account, std::string path)
     : account_(account), path_(std::move(path)), name_(runtime::visible_line("azurerm://" + account.name() + path_)) {}
 
-Outcome<BlobStatus> Blob::fetch(const std::string& method, const std::string& lease) const {
+std::expected<BlobStatus, Failure> Blob::fetch(const std::string& method, const std::string& lease) const {
   azure::BlobRequest request{method, path_};
   if (!lease.empty()) request.headers["x-ms-lease-id"] = lease;
-  Outcome<WebResponse> reply = account_.send(std::move(request));
-  if (reply.failure) return *reply.failure;
-  WebResponse& response = reply.value;
+  std::expected<WebResponse, Failure> reply = account_.send(std::move(request));
+  if (!reply) return std::unexpected(reply.error());
+  WebResponse& response = *reply;
   if (is_absent(response)) return BlobStatus();
-  if (response.status != 200) return service_failure(response, "read", name_);
+  if (response.status != 200) return std::unexpected(service_failure(response, "read", name_));
   const std::string digest = response.header("content-md5");
   if (method == "GET" && !digest.empty() && digest != to_base64(runtime::md5(response.body)))
-    return Failure{Failure::Kind::Transient,
-                   fmt::format("cannot read `{}`: the data does not match its checksum", name_)};
+    return std::unexpected(Failure{Failure::Kind::Transient,
+                                   fmt::format("cannot read `{}`: the data does not match its checksum", name_)});
   BlobStatus out{
       response.header("etag"), response.header("x-ms-lease-status") == "locked", {}, std::move(response.body)};
   if (out.etag.empty())
-    return Failure{Failure::Kind::Transient, fmt::format("cannot read `{}`: the reply has no ETag", name_)};
+    return std::unexpected(
+        Failure{Failure::Kind::Transient, fmt::format("cannot read `{}`: the reply has no ETag", name_)});
   for (const auto& header : response.headers)
     if (header.first.starts_with("x-ms-meta-")) out.metadata.insert(header);
   return out;
 }
 
-Outcome<std::string> Blob::change(azure::BlobRequest request, const Conditions& conditions,
-                                  std::string_view verb) const {
+std::expected<std::string, Failure> Blob::change(azure::BlobRequest request, const Conditions& conditions,
+                                                 std::string_view verb) const {
   if (!conditions.etag.empty()) request.headers["if-match"] = conditions.etag;
   if (!conditions.lease.empty()) request.headers["x-ms-lease-id"] = conditions.lease;
   const bool deletes = request.method == "DELETE";
-  const Outcome<WebResponse> reply = account_.send(std::move(request));
-  if (reply.failure) return *reply.failure;
-  if (reply.value.ok() || (deletes && is_absent(reply.value))) return reply.value.header("etag");
-  return service_failure(reply.value, verb, name_);
+  const std::expected<WebResponse, Failure> reply = account_.send(std::move(request));
+  if (!reply) return std::unexpected(reply.error());
+  if (reply->ok() || (deletes && is_absent(*reply))) return reply->header("etag");
+  return std::unexpected(service_failure(*reply, verb, name_));
 }
 
-Outcome<std::string> Blob::write(std::string_view data, azure::BlobFields metadata,
-                                 const Conditions& conditions) const {
+std::expected<std::string, Failure> Blob::write(std::string_view data, azure::BlobFields metadata,
+                                                const Conditions& conditions) const {
   azure::BlobRequest request = upload(path_, data, std::move(metadata));
   if (conditions.etag.empty()) request.headers["if-none-match"] = "*";
-  Outcome<std::string> etag = change(std::move(request), conditions, "write");
-  if (etag.failure || !etag.value.empty()) return etag;
-  return Failure{Failure::Kind::Transient, fmt::format("cannot write `{}`: the reply has no ETag", name_)};
+  std::expected<std::string, Failure> etag = change(std::move(request), conditions, "write");
+  if (!etag || !etag->empty()) return etag;
+  return std::unexpected(
+      Failure{Failure::Kind::Transient, fmt::format("cannot write `{}`: the reply has no ETag", name_)});
 }
 
-Outcome<std::string> Blob::set_metadata(azure::BlobFields metadata, const Conditions& conditions) const {
+std::expected<std::string, Failure> Blob::set_metadata(azure::BlobFields metadata, const Conditions& conditions) const {
   return change({"PUT", path_, {{"comp", "metadata"}}, std::move(metadata)}, conditions, "change the metadata of");
 }
 
-Status Blob::overwrite(std::string_view data) const { return change(upload(path_, data, {}), {}, "write").failure; }
+Status Blob::overwrite(std::string_view data) const { return status_of(change(upload(path_, data, {}), {}, "write")); }
 
 Status Blob::snapshot(const Conditions& conditions) const {
-  return change({"PUT", path_, {{"comp", "snapshot"}}}, conditions, "take a snapshot of").failure;
+  return status_of(change({"PUT", path_, {{"comp", "snapshot"}}}, conditions, "take a snapshot of"));
 }
 
-Status Blob::remove(const std::string& lease) const { return change({"DELETE", path_}, {"", lease}, "delete").failure; }
+Status Blob::remove(const std::string& lease) const {
+  return status_of(change({"DELETE", path_}, {"", lease}, "delete"));
+}
 
 Status Blob::acquire(const std::string& lease, const std::string& etag) const {
   azure::BlobFields headers = {
       {"x-ms-lease-action", "acquire"}, {"x-ms-lease-duration", "-1"}, {"x-ms-proposed-lease-id", lease}};
-  return change({"PUT", path_, {{"comp", "lease"}}, std::move(headers)}, {etag}, "lease").failure;
+  return status_of(change({"PUT", path_, {{"comp", "lease"}}, std::move(headers)}, {etag}, "lease"));
 }
 
 Status Blob::release(const std::string& lease) const {
-  return change({"PUT", path_, {{"comp", "lease"}}, {{"x-ms-lease-action", "release"}}}, {"", lease}, "release")
-      .failure;
+  return status_of(
+      change({"PUT", path_, {{"comp", "lease"}}, {{"x-ms-lease-action", "release"}}}, {"", lease}, "release"));
 }
 
 }  // namespace pravo::remote::azurerm

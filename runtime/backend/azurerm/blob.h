@@ -1,6 +1,7 @@
 // A block blob of Azure Storage, with its metadata and its lease.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,8 +25,8 @@ struct Conditions {
 };
 
 // The names that start with `prefix`. Empty blobs are left out: locks make them, and they stand for directories.
-Outcome<std::vector<std::string>> list_blobs(azure::StorageAccount& account, const std::string& container,
-                                             const std::string& prefix);
+std::expected<std::vector<std::string>, Failure> list_blobs(azure::StorageAccount& account,
+                                                            const std::string& container, const std::string& prefix);
 
 class Blob {
  public:
@@ -33,12 +34,13 @@ class Blob {
   Blob(azure::StorageAccount& account, std::string path);
 
   const std::string& name() const { return name_; }
-  Outcome<BlobStatus> read() const { return fetch("GET", ""); }
-  Outcome<BlobStatus> status(const std::string& lease = {}) const { return fetch("HEAD", lease); }
+  std::expected<BlobStatus, Failure> read() const { return fetch("GET", ""); }
+  std::expected<BlobStatus, Failure> status(const std::string& lease = {}) const { return fetch("HEAD", lease); }
 
   // These return the new ETag. Without one as a condition, write() requires that the blob does not exist.
-  Outcome<std::string> write(std::string_view data, azure::BlobFields metadata, const Conditions& conditions) const;
-  Outcome<std::string> set_metadata(azure::BlobFields metadata, const Conditions& conditions) const;
+  std::expected<std::string, Failure> write(std::string_view data, azure::BlobFields metadata,
+                                            const Conditions& conditions) const;
+  std::expected<std::string, Failure> set_metadata(azure::BlobFields metadata, const Conditions& conditions) const;
 
   // Whether or not the blob exists.
   Status overwrite(std::string_view data) const;
@@ -50,8 +52,9 @@ class Blob {
   Status release(const std::string& lease) const;
 
  private:
-  Outcome<BlobStatus> fetch(const std::string& method, const std::string& lease) const;
-  Outcome<std::string> change(azure::BlobRequest request, const Conditions& conditions, std::string_view verb) const;
+  std::expected<BlobStatus, Failure> fetch(const std::string& method, const std::string& lease) const;
+  std::expected<std::string, Failure> change(azure::BlobRequest request, const Conditions& conditions,
+                                             std::string_view verb) const;
 
   azure::StorageAccount& account_;
   const std::string path_;

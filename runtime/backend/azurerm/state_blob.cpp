@@ -27,14 +27,14 @@ class SideBlobs final : public SideStore {
   SideBlobs(azure::StorageAccount& account, const BlobOptions& options)
       : account_(account), container_(options.container), prefix_(options.side_prefix) {}
 
-  Outcome<std::vector<std::string>> list() override {
+  std::expected<std::vector<std::string>, Failure> list() override {
     return side_names(list_blobs(account_, container_, prefix_), prefix_);
   }
 
-  Outcome<std::optional<std::string>> get(const std::string& name) override {
-    Outcome<BlobStatus> found = blob(name).read();
-    if (found.failure) return *found.failure;
-    return found.value.etag.empty() ? std::nullopt : std::optional(std::move(found.value.data));
+  std::expected<std::optional<std::string>, Failure> get(const std::string& name) override {
+    std::expected<BlobStatus, Failure> found = blob(name).read();
+    if (!found) return std::unexpected(found.error());
+    return found->etag.empty() ? std::nullopt : std::optional(std::move(found->data));
   }
 
   Status put(const std::string& name, std::string_view data) override { return blob(name).overwrite(data); }
@@ -66,25 +66,25 @@ class StateBlob final : public Client {
 
   std::string name() const override { return blob_.name(); }
 
-  Outcome<Stored> get() override {
-    Outcome<BlobStatus> found = blob_.read();
-    if (found.failure) return *found.failure;
-    Stored stored{std::nullopt, found.value.etag};
+  std::expected<Stored, Failure> get() override {
+    std::expected<BlobStatus, Failure> found = blob_.read();
+    if (!found) return std::unexpected(found.error());
+    Stored stored{std::nullopt, found->etag};
     // Locking leaves an empty blob where there was none.
-    if (!found.value.data.empty()) stored.data = std::move(found.value.data);
-    remember(stored.version, std::move(found.value.metadata));
+    if (!found->data.empty()) stored.data = std::move(found->data);
+    remember(stored.version, std::move(found->metadata));
     return stored;
   }
 
-  Outcome<std::string> put(std::string_view data, const Stored& base) override {
+  std::expected<std::string, Failure> put(std::string_view data, const Stored& base) override {
     // A write replaces the metadata too.
-    Outcome<azure::BlobFields> metadata = metadata_at(base.version);
-    if (metadata.failure) return *metadata.failure;
+    std::expected<azure::BlobFields, Failure> metadata = metadata_at(base.version);
+    if (!metadata) return std::unexpected(metadata.error());
     const Conditions conditions{base.version, held_lease()};
     if (snapshots_ && base.data)
-      if (Status failure = blob_.snapshot(conditions)) return *failure;
-    Outcome<std::string> etag = blob_.write(data, metadata.value, conditions);
-    if (!etag.failure) remember(etag.value, std::move(metadata.value));
+      if (Status failure = blob_.snapshot(conditions)) return std::unexpected(*failure);
+    std::expected<std::string, Failure> etag = blob_.write(data, *metadata, conditions);
+    if (etag) remember(*etag, std::move(*metadata));
     return etag;
   }
 
@@ -93,32 +93,33 @@ class StateBlob final : public Client {
   bool has_lock() const override { return true; }
   std::vector<std::string> lasting_locks() const override { return {"file"}; }
 
-  Outcome<LockAttempt> lock(const LockInfo& info) override {
+  std::expected<LockAttempt, Failure> lock(const LockInfo& info) override {
     set_lease(info.id, false);
     // A conflict is another run's attempt; the next round finds out who won.
     for (int round = 0; round < 8; ++round) {
-      Outcome<LockAttempt> attempt = try_lock(info);
-      if (is_conflict(attempt.failure)) continue;
-      set_lease(info.id, attempt.value.acquired);
+      std::expected<LockAttempt, Failure> attempt = try_lock(info);
+      if (is_conflict(status_of(attempt))) continue;
+      set_lease(info.id, attempt && attempt->acquired);
       return attempt;
     }
     return LockAttempt{};
   }
 
   // The service releases a blob's lease only for its id, so a newer lock is safe.
-  Outcome<LockAttempt> lock_over(const LockInfo& former, const LockInfo& info) override {
+  std::expected<LockAttempt, Failure> lock_over(const LockInfo& former, const LockInfo& info) override {
     if (former.id != info.id) {
-      if (Status failure = blob_.release(former.id); failure && !is_conflict(failure)) return *failure;
+      if (Status failure = blob_.release(former.id); failure && !is_conflict(failure)) return std::unexpected(*failure);
       return lock(info);
     }
-    Outcome<BlobStatus> found = blob_.status(info.id);
-    if (found.failure) return *found.failure;
-    found.value.metadata[kLockEntry] = to_base64(runtime::format_lock_info(info, path_));
-    if (Status failure = blob_.set_metadata(std::move(found.value.metadata), {"", info.id}).failure) return *failure;
+    std::expected<BlobStatus, Failure> found = blob_.status(info.id);
+    if (!found) return std::unexpected(found.error());
+    found->metadata[kLockEntry] = to_base64(runtime::format_lock_info(info, path_));
+    if (Status failure = status_of(blob_.set_metadata(std::move(found->metadata), {"", info.id})))
+      return std::unexpected(*failure);
     return LockAttempt{true, {}};
   }
 
-  Outcome<bool> holds_lock() override { return has_lease(held_lease()); }
+  std::expected<bool, Failure> holds_lock() override { return has_lease(held_lease()); }
 
   Status unlock() override {
     std::unique_lock guard(mutex_);
@@ -130,69 +131,69 @@ class StateBlob final : public Client {
     return std::nullopt;
   }
 
-  Outcome<std::optional<LockInfo>> holder() override {
-    const Outcome<BlobStatus> found = blob_.status();
-    if (found.failure) return *found.failure;
-    return found.value.leased ? std::optional(described_lock(found.value)) : std::nullopt;
+  std::expected<std::optional<LockInfo>, Failure> holder() override {
+    const std::expected<BlobStatus, Failure> found = blob_.status();
+    if (!found) return std::unexpected(found.error());
+    return found->leased ? std::optional(described_lock(*found)) : std::nullopt;
   }
 
   Status force_unlock(const std::string& id) override {
-    const Outcome<std::optional<LockInfo>> found = holder();
-    if (found.failure) return found.failure;
-    if (!found.value) return Failure{Failure::Kind::Conflict, "it is not locked"};
+    const std::expected<std::optional<LockInfo>, Failure> found = holder();
+    if (!found) return found.error();
+    if (!*found) return Failure{Failure::Kind::Conflict, "it is not locked"};
     if (const std::optional<std::string> bytes = parse_uuid(id))
       if (Status failure = release(format_uuid(*bytes)); !is_conflict(failure)) return failure;
-    if (found.value->id.empty() || found.value->id == id)
+    if ((*found)->id.empty() || (*found)->id == id)
       return Failure{Failure::Kind::Conflict, "its lease has an unknown id; end it with `az storage blob lease break`"};
-    return Failure{Failure::Kind::Conflict, fmt::format("its lock has the id `{}`", found.value->id)};
+    return Failure{Failure::Kind::Conflict, fmt::format("its lock has the id `{}`", (*found)->id)};
   }
 
   SideStore* side_store() override { return &side_; }
 
  private:
-  Outcome<LockAttempt> try_lock(const LockInfo& info) const {
-    Outcome<BlobStatus> found = blob_.status();
-    if (found.failure) return *found.failure;
-    BlobStatus& status = found.value;
+  std::expected<LockAttempt, Failure> try_lock(const LockInfo& info) const {
+    std::expected<BlobStatus, Failure> found = blob_.status();
+    if (!found) return std::unexpected(found.error());
+    BlobStatus& status = *found;
     if (status.leased) {
       LockInfo other = described_lock(status);
-      const Outcome<bool> own = has_lease(other.id == info.id ? info.id : "");
-      if (own.failure) return *own.failure;
-      return LockAttempt{own.value, std::move(other)};
+      const std::expected<bool, Failure> own = has_lease(other.id == info.id ? info.id : "");
+      if (!own) return std::unexpected(own.error());
+      return LockAttempt{*own, std::move(other)};
     }
     status.metadata[kLockEntry] = to_base64(runtime::format_lock_info(info, path_));
-    const Outcome<std::string> etag =
+    const std::expected<std::string, Failure> etag =
         status.etag.empty() ? blob_.write("", status.metadata, {}) : blob_.set_metadata(status.metadata, {status.etag});
-    if (etag.failure) return *etag.failure;
-    if (Status failure = blob_.acquire(info.id, etag.value)) return *failure;
+    if (!etag) return std::unexpected(etag.error());
+    if (Status failure = blob_.acquire(info.id, *etag)) return std::unexpected(*failure);
     return LockAttempt{true, {}};
   }
 
-  Outcome<bool> has_lease(const std::string& lease) const {
+  std::expected<bool, Failure> has_lease(const std::string& lease) const {
     if (lease.empty()) return false;
-    const Outcome<BlobStatus> found = blob_.status(lease);
-    if (found.failure && !is_conflict(found.failure)) return *found.failure;
-    return found.value.leased;
+    const std::expected<BlobStatus, Failure> found = blob_.status(lease);
+    if (!found && !is_conflict(status_of(found))) return std::unexpected(found.error());
+    return found && found->leased;
   }
 
   Status release(const std::string& lease) const {
     Status failure = blob_.release(lease);
     if (failure && !is_conflict(failure)) return failure;
     // Without a lease the entry means nothing, so it does not matter whether this succeeds.
-    Outcome<BlobStatus> found = blob_.status();
-    if (!found.value.leased && described_lock(found.value).id == lease) {
-      found.value.metadata.erase(kLockEntry);
-      static_cast<void>(blob_.set_metadata(std::move(found.value.metadata), {found.value.etag}));
+    std::expected<BlobStatus, Failure> found = blob_.status();
+    if (found && !found->leased && described_lock(*found).id == lease) {
+      found->metadata.erase(kLockEntry);
+      std::ignore = blob_.set_metadata(std::move(found->metadata), {found->etag});
     }
     return failure;
   }
 
-  Outcome<azure::BlobFields> metadata_at(const std::string& etag) {
+  std::expected<azure::BlobFields, Failure> metadata_at(const std::string& etag) {
     if (const std::lock_guard guard(mutex_); etag == metadata_etag_) return metadata_;
     // If this is of another version, the condition of the write fails.
-    Outcome<BlobStatus> found = blob_.status();
-    if (found.failure) return *found.failure;
-    return std::move(found.value.metadata);
+    std::expected<BlobStatus, Failure> found = blob_.status();
+    if (!found) return std::unexpected(found.error());
+    return std::move(found->metadata);
   }
 
   void remember(const std::string& etag, azure::BlobFields metadata) {

@@ -12,11 +12,11 @@
 
 namespace pravo::remote {
 
-Outcome<std::shared_ptr<Backend>> configure_backend(const BackendKind& kind, const Value& given,
-                                                    const Environment& environment) {
+std::expected<std::shared_ptr<Backend>, Failure> configure_backend(const BackendKind& kind, const Value& given,
+                                                                   const Environment& environment) {
   struct Entry {
     std::string_view name;
-    Outcome<std::shared_ptr<Backend>> (*configure)(const Settings& settings);
+    std::expected<std::shared_ptr<Backend>, Failure> (*configure)(const Settings& settings);
   };
   static constexpr Entry kClients[] = {{"azurerm", azurerm::configure}, {"cloud", configure_cloud},
                                        {"consul", consul::configure},   {"gcs", gcs::configure},
@@ -24,9 +24,9 @@ Outcome<std::shared_ptr<Backend>> configure_backend(const BackendKind& kind, con
                                        {"remote", configure_remote},    {"s3", s3::configure}};
   const Entry* client = std::ranges::find(kClients, kind.name, &Entry::name);
   PRAVOC_CHECK(client != std::end(kClients));
-  Outcome<Value> object = conform_settings(kind.settings, given);
-  if (object.failure) return *object.failure;
-  return client->configure(Settings(std::move(object.value), environment));
+  std::expected<Value, Failure> object = conform_settings(kind.settings, given);
+  if (!object) return std::unexpected(object.error());
+  return client->configure(Settings(std::move(*object), environment));
 }
 
 }  // namespace pravo::remote

@@ -19,10 +19,10 @@ class AgentReader {
  public:
   explicit AgentReader(const Settings& settings) : settings_(settings), environment_(settings.environment()) {}
 
-  Outcome<Agent> read() {
+  std::expected<Agent, Failure> read() {
     Agent agent{url(), scope(), credentials(), {environment_}};
     if (agent.url.starts_with("https:")) add_tls(agent);
-    if (failure_) return *failure_;
+    if (failure_) return std::unexpected(*failure_);
     return agent;
   }
 
@@ -42,8 +42,7 @@ class AgentReader {
   // The path is not shown: people put a key itself where its path belongs.
   std::string contents(std::string_view name, const std::string& path) {
     if (path.empty()) return {};
-    runtime::FileError error;
-    std::string text = runtime::read_file(environment_.resolve(path), error).value_or("");
+    std::string text = runtime::read_file(environment_.resolve(path)).value_or("");
     if (text.empty()) refuse(name, "names a file that is missing, empty or unreadable");
     return text;
   }
@@ -115,6 +114,6 @@ class AgentReader {
 
 }  // namespace
 
-Outcome<Agent> find_agent(const Settings& settings) { return AgentReader(settings).read(); }
+std::expected<Agent, Failure> find_agent(const Settings& settings) { return AgentReader(settings).read(); }
 
 }  // namespace pravo::remote::consul

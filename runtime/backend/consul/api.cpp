@@ -77,52 +77,53 @@ std::string format_operations(const std::vector<Operation>& operations) {
 
 }  // namespace
 
-Outcome<WebResponse> Api::send(std::string method, const std::string& path, const std::string& query,
-                               std::string_view body) {
+std::expected<WebResponse, Failure> Api::send(std::string method, const std::string& path, const std::string& query,
+                                              std::string_view body) {
   std::string url = fmt::format("{}/v1/{}?{}{}", agent_.url, escape_component(path, "/"), agent_.scope, query);
   if (query.empty()) url.pop_back();
   return web_.send({std::move(method), std::move(url), agent_.headers, body});
 }
 
-Outcome<std::optional<Entry>> Api::get(const std::string& key) {
-  const Outcome<WebResponse> answer = send("GET", "kv/" + key, "consistent");
-  if (answer.failure) return *answer.failure;
+std::expected<std::optional<Entry>, Failure> Api::get(const std::string& key) {
+  const std::expected<WebResponse, Failure> answer = send("GET", "kv/" + key, "consistent");
+  if (!answer) return std::unexpected(answer.error());
   std::optional<Entry> entry;
-  if (is_absent(answer.value)) return entry;
-  if (answer.value.status != 200) return failure_of(answer.value, key_action("read", key));
-  JsonReader reader(answer.value.body);
+  if (is_absent(*answer)) return entry;
+  if (answer->status != 200) return std::unexpected(failure_of(*answer, key_action("read", key)));
+  JsonReader reader(answer->body);
   if (!runtime::read_elements(reader, [&] { entry = read_entry(reader); }) || !entry || entry->index == 0)
-    return malformed(key_action("read", key));
+    return std::unexpected(malformed(key_action("read", key)));
   return entry;
 }
 
-Outcome<std::vector<std::string>> Api::keys(const std::string& prefix) {
-  const Outcome<WebResponse> answer = send("GET", "kv/" + prefix, "consistent&keys&separator=%2F");
-  if (answer.failure) return *answer.failure;
+std::expected<std::vector<std::string>, Failure> Api::keys(const std::string& prefix) {
+  const std::expected<WebResponse, Failure> answer = send("GET", "kv/" + prefix, "consistent&keys&separator=%2F");
+  if (!answer) return std::unexpected(answer.error());
   std::vector<std::string> found;
-  if (is_absent(answer.value)) return found;
-  if (answer.value.status != 200) return failure_of(answer.value, key_action("list", prefix));
-  JsonReader reader(answer.value.body);
+  if (is_absent(*answer)) return found;
+  if (answer->status != 200) return std::unexpected(failure_of(*answer, key_action("list", prefix)));
+  JsonReader reader(answer->body);
   if (!runtime::read_elements(reader, [&] { found.push_back(runtime::read_text(reader)); }))
-    return malformed(key_action("list", prefix));
+    return std::unexpected(malformed(key_action("list", prefix)));
   return found;
 }
 
-Outcome<bool> Api::put(const std::string& key, std::string_view value, const std::string& query) {
-  const Outcome<WebResponse> answer = send("PUT", "kv/" + key, query, value);
-  if (answer.failure) return *answer.failure;
-  if (answer.value.status != 200) return failure_of(answer.value, key_action("write", key));
-  const llvm::StringRef word = llvm::StringRef(answer.value.body).trim();
-  if (word != "true" && word != "false") return malformed(key_action("write", key));
+std::expected<bool, Failure> Api::put(const std::string& key, std::string_view value, const std::string& query) {
+  const std::expected<WebResponse, Failure> answer = send("PUT", "kv/" + key, query, value);
+  if (!answer) return std::unexpected(answer.error());
+  if (answer->status != 200) return std::unexpected(failure_of(*answer, key_action("write", key)));
+  const llvm::StringRef word = llvm::StringRef(answer->body).trim();
+  if (word != "true" && word != "false") return std::unexpected(malformed(key_action("write", key)));
   return word == "true";
 }
 
-Outcome<std::vector<Entry>> Api::transact(const std::vector<Operation>& operations, std::string_view action) {
-  const Outcome<WebResponse> answer = send("PUT", "txn", {}, format_operations(operations));
-  if (answer.failure) return *answer.failure;
-  if (answer.value.status != 200) return failure_of(answer.value, action);
+std::expected<std::vector<Entry>, Failure> Api::transact(const std::vector<Operation>& operations,
+                                                         std::string_view action) {
+  const std::expected<WebResponse, Failure> answer = send("PUT", "txn", {}, format_operations(operations));
+  if (!answer) return std::unexpected(answer.error());
+  if (answer->status != 200) return std::unexpected(failure_of(*answer, action));
   std::vector<Entry> entries;
-  JsonReader reader(answer.value.body);
+  JsonReader reader(answer->body);
   const auto read_result = [&] {
     runtime::read_members(reader, [&](std::string_view /*kind*/) { entries.push_back(read_entry(reader)); });
   };
@@ -132,34 +133,34 @@ Outcome<std::vector<Entry>> Api::transact(const std::vector<Operation>& operatio
     else
       reader.skip_value();
   });
-  if (!well_formed) return malformed(action);
+  if (!well_formed) return std::unexpected(malformed(action));
   return entries;
 }
 
-Outcome<std::string> Api::create_session() {
+std::expected<std::string, Failure> Api::create_session() {
   constexpr std::string_view kAction = "create a Consul session";
-  const Outcome<WebResponse> answer =
+  const std::expected<WebResponse, Failure> answer =
       send("PUT", "session/create", {}, R"({"Name":"pravoc state lock","TTL":"15s","LockDelay":"5s"})");
-  if (answer.failure) return *answer.failure;
-  if (answer.value.status != 200) return failure_of(answer.value, kAction);
+  if (!answer) return std::unexpected(answer.error());
+  if (answer->status != 200) return std::unexpected(failure_of(*answer, kAction));
   std::string id;
-  JsonReader reader(answer.value.body);
-  if (!runtime::read_text_fields(reader, {{"ID", id}}) || id.empty()) return malformed(kAction);
+  JsonReader reader(answer->body);
+  if (!runtime::read_text_fields(reader, {{"ID", id}}) || id.empty()) return std::unexpected(malformed(kAction));
   return id;
 }
 
-Outcome<bool> Api::renew_session(const std::string& id) {
-  const Outcome<WebResponse> answer = send("PUT", "session/renew/" + id);
-  if (answer.failure) return *answer.failure;
-  if (answer.value.status != 200 && answer.value.status != 404)
-    return failure_of(answer.value, "renew the Consul session");
-  return answer.value.status == 200;
+std::expected<bool, Failure> Api::renew_session(const std::string& id) {
+  const std::expected<WebResponse, Failure> answer = send("PUT", "session/renew/" + id);
+  if (!answer) return std::unexpected(answer.error());
+  if (answer->status != 200 && answer->status != 404)
+    return std::unexpected(failure_of(*answer, "renew the Consul session"));
+  return answer->status == 200;
 }
 
 Status Api::destroy_session(const std::string& id) {
-  const Outcome<WebResponse> answer = send("PUT", "session/destroy/" + id);
-  if (answer.failure || answer.value.status == 200) return answer.failure;
-  return failure_of(answer.value, "end the Consul session");
+  const std::expected<WebResponse, Failure> answer = send("PUT", "session/destroy/" + id);
+  if (!answer || answer->status == 200) return status_of(answer);
+  return failure_of(*answer, "end the Consul session");
 }
 
 }  // namespace pravo::remote::consul

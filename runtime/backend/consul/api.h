@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -41,22 +42,23 @@ class Api {
   explicit Api(Agent agent) : agent_(std::move(agent)), web_(agent_.web) {}
 
   // Reads are consistent: a server that has lost its leadership does not answer them.
-  Outcome<std::optional<Entry>> get(const std::string& key);
+  std::expected<std::optional<Entry>, Failure> get(const std::string& key);
   // Up to the next `/` after the prefix.
-  Outcome<std::vector<std::string>> keys(const std::string& prefix);
+  std::expected<std::vector<std::string>, Failure> keys(const std::string& prefix);
   // False if the condition in `query` does not hold.
-  Outcome<bool> put(const std::string& key, std::string_view value, const std::string& query = {});
+  std::expected<bool, Failure> put(const std::string& key, std::string_view value, const std::string& query = {});
   // All or nothing; a Conflict if a check fails. The entries have no values.
-  Outcome<std::vector<Entry>> transact(const std::vector<Operation>& operations, std::string_view action);
+  std::expected<std::vector<Entry>, Failure> transact(const std::vector<Operation>& operations,
+                                                      std::string_view action);
 
-  Outcome<std::string> create_session();
+  std::expected<std::string, Failure> create_session();
   // False if it has ended.
-  Outcome<bool> renew_session(const std::string& id);
+  std::expected<bool, Failure> renew_session(const std::string& id);
   Status destroy_session(const std::string& id);
 
  private:
-  Outcome<WebResponse> send(std::string method, const std::string& path, const std::string& query = {},
-                            std::string_view body = {});
+  std::expected<WebResponse, Failure> send(std::string method, const std::string& path, const std::string& query = {},
+                                           std::string_view body = {});
 
   const Agent agent_;
   Web web_;

@@ -20,12 +20,13 @@ class ConsulBackend final : public Backend {
         server_(split_url(agent.url).rest),
         scope_(agent.scope.empty() ? "" : "?" + agent.scope.substr(0, agent.scope.size() - 1)) {}
 
-  Outcome<std::vector<std::string>> workspaces() override {
+  std::expected<std::vector<std::string>, Failure> workspaces() override {
     const std::string prefix = path_of_workspace(options_.path, "");
-    Outcome<std::vector<std::string>> names = api_.keys(prefix);
-    for (std::string& name : names.value) name.erase(0, prefix.size());
+    std::expected<std::vector<std::string>, Failure> names = api_.keys(prefix);
+    if (!names) return names;
+    for (std::string& name : *names) name.erase(0, prefix.size());
     // Those with a slash hold locks and chunks.
-    std::erase_if(names.value, [](const std::string& name) { return name.empty() || name.ends_with('/'); });
+    std::erase_if(*names, [](const std::string& name) { return name.empty() || name.ends_with('/'); });
     return names;
   }
 
@@ -45,17 +46,17 @@ class ConsulBackend final : public Backend {
 
 }  // namespace
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings) {
   StateOptions options{settings.text("path"), "", settings.flag("gzip"), settings.flag("lock", {}, true)};
-  if (options.path.empty()) return Failure{Failure::Kind::Permanent, "`path` is required", "path"};
+  if (options.path.empty()) return std::unexpected(Failure{Failure::Kind::Permanent, "`path` is required", "path"});
   // Consul takes such a key as it is in a transaction, but redirects a URL that has it.
   for (const char* part : {"//", "/./", "/../"})
     if (("/" + options.path + (options.path.ends_with('/') ? "" : "/")).find(part) != std::string::npos)
-      return Failure{Failure::Kind::Permanent, "`path` cannot start with `/` or have `//`, `.` or `..` as a part",
-                     "path"};
-  const Outcome<Agent> agent = find_agent(settings);
-  if (agent.failure) return *agent.failure;
-  return std::shared_ptr<Backend>(std::make_shared<ConsulBackend>(agent.value, std::move(options)));
+      return std::unexpected(Failure{Failure::Kind::Permanent,
+                                     "`path` cannot start with `/` or have `//`, `.` or `..` as a part", "path"});
+  const std::expected<Agent, Failure> agent = find_agent(settings);
+  if (!agent) return std::unexpected(agent.error());
+  return std::shared_ptr<Backend>(std::make_shared<ConsulBackend>(*agent, std::move(options)));
 }
 
 }  // namespace pravo::remote::consul

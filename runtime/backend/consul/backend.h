@@ -1,10 +1,12 @@
 // The `consul` backend (docs/reference/backends/consul.md).
 #pragma once
 
+#include <expected>
+
 #include "runtime/backend/remote/client.h"
 
 namespace pravo::remote::consul {
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings);
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings);
 
 }  // namespace pravo::remote::consul

@@ -48,21 +48,21 @@ class ConsulClient final : public Client {
 
   std::string name() const override { return options_.name; }
 
-  Outcome<Stored> get() override {
-    Outcome<std::optional<Entry>> entry = api_.get(options_.path);
-    if (entry.failure) return *entry.failure;
-    if (!entry.value) return Stored();
-    const std::optional<ChunkList> list = parse_chunk_list(entry.value->value);
-    const KeyVersion version{entry.value->index, list ? list->hash : ""};
-    Outcome<std::string> payload = list ? read_chunks(*list, version.index) : std::move(entry.value->value);
-    if (payload.failure) return *payload.failure;
-    std::optional<std::string> data = uncompressed(std::move(payload.value));
-    if (!data) return damaged("it cannot be decompressed");
-    if (list && md5_hex(*data) != list->hash) return damaged("its chunks do not match their hash");
+  std::expected<Stored, Failure> get() override {
+    std::expected<std::optional<Entry>, Failure> entry = api_.get(options_.path);
+    if (!entry) return std::unexpected(entry.error());
+    if (!*entry) return Stored();
+    const std::optional<ChunkList> list = parse_chunk_list((*entry)->value);
+    const KeyVersion version{(*entry)->index, list ? list->hash : ""};
+    std::expected<std::string, Failure> payload = list ? read_chunks(*list, version.index) : std::move((*entry)->value);
+    if (!payload) return std::unexpected(payload.error());
+    std::optional<std::string> data = uncompressed(std::move(*payload));
+    if (!data) return std::unexpected(damaged("it cannot be decompressed"));
+    if (list && md5_hex(*data) != list->hash) return std::unexpected(damaged("its chunks do not match their hash"));
     return Stored{std::move(data), version.format()};
   }
 
-  Outcome<std::string> put(std::string_view data, const Stored& base) override {
+  std::expected<std::string, Failure> put(std::string_view data, const Stored& base) override {
     const KeyVersion old = KeyVersion::parse(base.version);
     std::vector<Operation> operations = lock_.guard();
     // The same state has the same keys for its chunks, and they must not be overwritten one by one.
@@ -74,31 +74,31 @@ class ConsulClient final : public Client {
     ChunkList list;
     if (value.size() > kLargestInline) {
       list.hash = md5_hex(data);
-      if (const Status failure = write_chunks(value, list)) return *failure;
+      if (const Status failure = write_chunks(value, list)) return std::unexpected(*failure);
       value = format_chunk_list(list);
     }
     operations.push_back({"cas", options_.path, value, old.index});
     if (!old.hash.empty()) operations.push_back({"delete-tree", chunk_folder(old.hash)});
-    Outcome<std::string> version = commit(operations, list.hash);
-    if (version.failure && version.failure->kind != Failure::Kind::Transient) discard_chunks(list.hash);
+    std::expected<std::string, Failure> version = commit(operations, list.hash);
+    if (!version && version.error().kind != Failure::Kind::Transient) discard_chunks(list.hash);
     return version;
   }
 
   Status remove() override {
     std::vector<Operation> operations = lock_.guard();
-    const Outcome<std::optional<Entry>> entry = api_.get(options_.path);
-    if (entry.failure || !entry.value) return entry.failure;
-    const KeyVersion version = KeyVersion::of(*entry.value);
+    const std::expected<std::optional<Entry>, Failure> entry = api_.get(options_.path);
+    if (!entry || !*entry) return status_of(entry);
+    const KeyVersion version = KeyVersion::of(**entry);
     operations.push_back({"delete-cas", options_.path, {}, version.index});
     if (!version.hash.empty()) operations.push_back({"delete-tree", chunk_folder(version.hash)});
-    return api_.transact(operations, fmt::format("delete `{}`", options_.name)).failure;
+    return status_of(api_.transact(operations, fmt::format("delete `{}`", options_.name)));
   }
 
   bool has_lock() const override { return options_.lock; }
-  Outcome<LockAttempt> lock(const LockInfo& info) override { return lock_.lock(info); }
-  Outcome<bool> holds_lock() override { return lock_.holds_lock(); }
+  std::expected<LockAttempt, Failure> lock(const LockInfo& info) override { return lock_.lock(info); }
+  std::expected<bool, Failure> holds_lock() override { return lock_.holds_lock(); }
   Status unlock() override { return lock_.unlock(); }
-  Outcome<std::optional<LockInfo>> holder() override { return lock_.holder(); }
+  std::expected<std::optional<LockInfo>, Failure> holder() override { return lock_.holder(); }
   Status force_unlock(const std::string& id) override { return lock_.force_unlock(id); }
   SideStore* side_store() override { return &side_; }
 
@@ -109,18 +109,19 @@ class ConsulClient final : public Client {
     return {Failure::Kind::Permanent, fmt::format("`{}` is damaged: {}", options_.name, how)};
   }
 
-  Outcome<std::string> read_chunks(const ChunkList& list, uint64_t index) {
+  std::expected<std::string, Failure> read_chunks(const ChunkList& list, uint64_t index) {
     std::string payload;
     for (const std::string& key : list.keys) {
-      const Outcome<std::optional<Entry>> chunk = api_.get(key);
-      if (chunk.failure) return *chunk.failure;
-      if (chunk.value) {
-        payload += chunk.value->value;
+      const std::expected<std::optional<Entry>, Failure> chunk = api_.get(key);
+      if (!chunk) return std::unexpected(chunk.error());
+      if (*chunk) {
+        payload += (*chunk)->value;
         continue;
       }
-      const Outcome<std::optional<Entry>> now = api_.get(options_.path);
-      if (now.value && now.value->index == index) return damaged("a chunk is missing");
-      return Failure{Failure::Kind::Transient, fmt::format("`{}` changed while it was read", options_.name)};
+      const std::expected<std::optional<Entry>, Failure> now = api_.get(options_.path);
+      if (now && *now && (*now)->index == index) return std::unexpected(damaged("a chunk is missing"));
+      return std::unexpected(
+          Failure{Failure::Kind::Transient, fmt::format("`{}` changed while it was read", options_.name)});
     }
     return payload;
   }
@@ -128,7 +129,7 @@ class ConsulClient final : public Client {
   Status write_chunks(std::string_view payload, ChunkList& list) {
     for (size_t offset = 0; offset < payload.size(); offset += kChunkSize) {
       list.keys.push_back(chunk_folder(list.hash) + std::to_string(offset / kChunkSize));
-      if (Status failure = api_.put(list.keys.back(), payload.substr(offset, kChunkSize)).failure) return failure;
+      if (Status failure = status_of(api_.put(list.keys.back(), payload.substr(offset, kChunkSize)))) return failure;
     }
     return std::nullopt;
   }
@@ -136,23 +137,25 @@ class ConsulClient final : public Client {
   // Of a write that was refused. An earlier attempt, whose reply was lost, may have made them the state.
   void discard_chunks(const std::string& hash) {
     if (hash.empty()) return;
-    const Outcome<std::optional<Entry>> now = api_.get(options_.path);
-    const KeyVersion version = KeyVersion::of(now.value.value_or(Entry()));
-    if (now.failure || version.hash == hash) return;
-    (void)api_.transact({{now.value ? "check-index" : "check-not-exists", options_.path, {}, version.index},
-                         {"delete-tree", chunk_folder(hash)}},
-                        "delete unused chunks");
+    const std::expected<std::optional<Entry>, Failure> now = api_.get(options_.path);
+    if (!now) return;
+    const KeyVersion version = KeyVersion::of(now->value_or(Entry()));
+    if (version.hash == hash) return;
+    std::ignore = api_.transact({{*now ? "check-index" : "check-not-exists", options_.path, {}, version.index},
+                                 {"delete-tree", chunk_folder(hash)}},
+                                "delete unused chunks");
   }
 
-  Outcome<std::string> commit(const std::vector<Operation>& operations, const std::string& hash) {
+  std::expected<std::string, Failure> commit(const std::vector<Operation>& operations, const std::string& hash) {
     const std::string action = fmt::format("write `{}`", options_.name);
-    const Outcome<std::vector<Entry>> entries = api_.transact(operations, action);
-    if (entries.failure && entries.failure->kind == Failure::Kind::Conflict)
-      return Failure{Failure::Kind::Conflict, fmt::format("cannot {}: it has changed, or the lock was lost", action)};
-    if (entries.failure) return *entries.failure;
+    const std::expected<std::vector<Entry>, Failure> entries = api_.transact(operations, action);
+    if (!entries && entries.error().kind == Failure::Kind::Conflict)
+      return std::unexpected(
+          Failure{Failure::Kind::Conflict, fmt::format("cannot {}: it has changed, or the lock was lost", action)});
+    if (!entries) return std::unexpected(entries.error());
     // With an index that is not known, the next write is a Conflict and reads the key again.
-    const auto written = std::ranges::find(entries.value, options_.path, &Entry::key);
-    return KeyVersion{written == entries.value.end() ? 0 : written->index, hash}.format();
+    const auto written = std::ranges::find(*entries, options_.path, &Entry::key);
+    return KeyVersion{written == entries->end() ? 0 : written->index, hash}.format();
   }
 
   Api& api_;

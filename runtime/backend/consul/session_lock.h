@@ -2,6 +2,7 @@
 #pragma once
 
 #include <condition_variable>
+#include <expected>
 #include <mutex>
 #include <string>
 #include <thread>
@@ -21,10 +22,10 @@ class SessionLock {
   SessionLock(const SessionLock&) = delete;
   SessionLock& operator=(const SessionLock&) = delete;
 
-  Outcome<LockAttempt> lock(LockInfo info);
-  Outcome<bool> holds_lock();
+  std::expected<LockAttempt, Failure> lock(LockInfo info);
+  std::expected<bool, Failure> holds_lock();
   Status unlock();
-  Outcome<std::optional<LockInfo>> holder();
+  std::expected<std::optional<LockInfo>, Failure> holder();
   Status force_unlock(const std::string& id);
 
   // The start of a transaction that has effect only under the lock. Empty if no lock was taken.
@@ -34,7 +35,7 @@ class SessionLock {
   Status open_session();
   void close_session();
   void stop_renewing();
-  Outcome<LockAttempt> acquire();
+  std::expected<LockAttempt, Failure> acquire();
   Status remove_keys(const std::string& session);
 
   Api& api_;

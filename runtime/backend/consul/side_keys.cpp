@@ -13,19 +13,19 @@ std::unique_ptr<Client> SideKeys::open(const std::string& name) {
   return make_client(api_, {.path = prefix_ + name, .name = runtime::visible_line(prefix_ + name), .lock = false});
 }
 
-Outcome<std::optional<std::string>> SideKeys::get(const std::string& name) {
-  Outcome<Stored> stored = open(name)->get();
-  if (stored.failure) return *stored.failure;
-  return std::move(stored.value.data);
+std::expected<std::optional<std::string>, Failure> SideKeys::get(const std::string& name) {
+  std::expected<Stored, Failure> stored = open(name)->get();
+  if (!stored) return std::unexpected(stored.error());
+  return std::move(stored->data);
 }
 
 Status SideKeys::put(const std::string& name, std::string_view data) {
   const std::unique_ptr<Client> key = open(name);
   // Nearly every name is new, so the key is read only if it exists.
-  Status failure = key->put(data, {}).failure;
+  Status failure = status_of(key->put(data, {}));
   if (!failure || failure->kind != Failure::Kind::Conflict) return failure;
-  const Outcome<Stored> present = key->get();
-  return present.failure ? present.failure : key->put(data, present.value).failure;
+  const std::expected<Stored, Failure> present = key->get();
+  return !present ? status_of(present) : status_of(key->put(data, *present));
 }
 
 Status SideKeys::remove(std::span<const std::string> names) {
@@ -37,7 +37,7 @@ Status SideKeys::remove(std::span<const std::string> names) {
       operations.push_back({"delete-tree", prefix_ + name + '/'});
     }
     if (Status failure =
-            api_.transact(operations, fmt::format("delete in `{}`", runtime::visible_line(prefix_))).failure)
+            status_of(api_.transact(operations, fmt::format("delete in `{}`", runtime::visible_line(prefix_)))))
       return failure;
   }
   return std::nullopt;

@@ -1,6 +1,7 @@
 // The keys beside a state in Consul.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <string>
 
@@ -15,8 +16,8 @@ class SideKeys final : public SideStore {
   // `folder` is the key of the state, with one slash at its end.
   SideKeys(Api& api, const std::string& folder) : api_(api), prefix_(folder + ".pravoc/") {}
 
-  Outcome<std::vector<std::string>> list() override { return side_names(api_.keys(prefix_), prefix_); }
-  Outcome<std::optional<std::string>> get(const std::string& name) override;
+  std::expected<std::vector<std::string>, Failure> list() override { return side_names(api_.keys(prefix_), prefix_); }
+  std::expected<std::optional<std::string>, Failure> get(const std::string& name) override;
   Status put(const std::string& name, std::string_view data) override;
   Status remove(std::span<const std::string> names) override;
 

@@ -20,12 +20,12 @@ class BucketBackend final : public Backend {
   BucketBackend(std::shared_ptr<Bucket> bucket, std::string prefix, Keys keys)
       : bucket_(std::move(bucket)), prefix_(std::move(prefix)), keys_(std::move(keys)) {}
 
-  Outcome<std::vector<std::string>> workspaces() override {
-    Outcome<std::vector<std::string>> names = bucket_->list(prefix_);
+  std::expected<std::vector<std::string>, Failure> workspaces() override {
+    std::expected<std::vector<std::string>, Failure> names = bucket_->list(prefix_);
+    if (!names) return names;
     const size_t around = prefix_.size() + kStateSuffix.size();
-    std::erase_if(names.value,
-                  [&](const auto& name) { return name.size() <= around || !name.ends_with(kStateSuffix); });
-    for (std::string& name : names.value) name = name.substr(prefix_.size(), name.size() - around);
+    std::erase_if(*names, [&](const auto& name) { return name.size() <= around || !name.ends_with(kStateSuffix); });
+    for (std::string& name : *names) name = name.substr(prefix_.size(), name.size() - around);
     return names;
   }
 
@@ -43,11 +43,11 @@ Failure invalid(const std::string& argument, std::string_view why) {
   return {Failure::Kind::Permanent, '`' + argument + "` " + std::string(why), argument};
 }
 
-Outcome<BucketAddress> address_of(std::string bucket, std::string_view endpoint) {
+std::expected<BucketAddress, Failure> address_of(std::string bucket, std::string_view endpoint) {
   const UrlParts url = split_url(endpoint);
   if ((url.scheme != "https" && url.scheme != "http") || url.rest.empty() ||
       endpoint.find_first_of("@?# ") != std::string_view::npos)
-    return invalid("storage_custom_endpoint", "must be a URL such as `https://HOST/storage/v1/`");
+    return std::unexpected(invalid("storage_custom_endpoint", "must be a URL such as `https://HOST/storage/v1/`"));
   std::string_view path = url.path;
   const std::string_view origin = endpoint.substr(0, endpoint.size() - path.size());
   // It is the base of relative URLs, so its last segment, as in `/storage/v1/b`, does not count.
@@ -55,15 +55,17 @@ Outcome<BucketAddress> address_of(std::string bucket, std::string_view endpoint)
   return BucketAddress{std::string(origin), path.empty() ? "/storage/v1" : std::string(path), std::move(bucket)};
 }
 
-Outcome<Keys> keys_of(const Settings& settings) {
+std::expected<Keys, Failure> keys_of(const Settings& settings) {
   Keys keys{"", settings.text("kms_encryption_key", {"GOOGLE_KMS_ENCRYPTION_KEY"})};
   const std::string given = settings.text("encryption_key", {"GOOGLE_ENCRYPTION_KEY"});
   if (given.empty()) return keys;
-  if (!keys.kms.empty()) return invalid("encryption_key", "and `kms_encryption_key` cannot both be set");
-  const Outcome<std::string> file = oauth::read_credential_file(settings.environment(), given, "`encryption_key`");
-  if (const std::optional<Str> key = decode_base64(trim(file.failure ? given : file.value)))
-    keys.supplied = key->view();
-  if (keys.supplied.size() != 32) return invalid("encryption_key", "must be 32 bytes in base64, or a file with them");
+  if (!keys.kms.empty())
+    return std::unexpected(invalid("encryption_key", "and `kms_encryption_key` cannot both be set"));
+  const std::expected<std::string, Failure> file =
+      oauth::read_credential_file(settings.environment(), given, "`encryption_key`");
+  if (const std::optional<Str> key = decode_base64(trim(file.value_or(given)))) keys.supplied = key->view();
+  if (keys.supplied.size() != 32)
+    return std::unexpected(invalid("encryption_key", "must be 32 bytes in base64, or a file with them"));
   return keys;
 }
 
@@ -82,14 +84,14 @@ google::CredentialOptions credential_options(const Settings& settings, const std
 
 }  // namespace
 
-Outcome<std::shared_ptr<Bucket>> open_bucket(const Settings& settings, const std::string& scope) {
+std::expected<std::shared_ptr<Bucket>, Failure> open_bucket(const Settings& settings, const std::string& scope) {
   const std::string bucket = settings.text("bucket");
-  if (bucket.empty()) return invalid("bucket", "is required");
+  if (bucket.empty()) return std::unexpected(invalid("bucket", "is required"));
   if (!std::ranges::all_of(bucket, [](char c) { return llvm::isAlnum(c) || c == '-' || c == '_' || c == '.'; }))
-    return invalid("bucket", "must be the name of a bucket, without `gs://` or a path");
+    return std::unexpected(invalid("bucket", "must be the name of a bucket, without `gs://` or a path"));
   google::CredentialOptions options = credential_options(settings, scope);
   if (!std::ranges::all_of(options.universe, [](char c) { return llvm::isAlnum(c) || c == '-' || c == '.'; }))
-    return invalid("universe_domain", "must be a domain name");
+    return std::unexpected(invalid("universe_domain", "must be a domain name"));
 
   std::string endpoint = settings.text("storage_custom_endpoint",
                                        {"GOOGLE_BACKEND_STORAGE_CUSTOM_ENDPOINT", "GOOGLE_STORAGE_CUSTOM_ENDPOINT"});
@@ -97,23 +99,23 @@ Outcome<std::shared_ptr<Bucket>> open_bucket(const Settings& settings, const std
   const std::string emulator = settings.environment().get("STORAGE_EMULATOR_HOST");
   if (endpoint.empty() && !emulator.empty())
     endpoint = split_url(emulator).scheme.empty() ? "http://" + emulator : emulator;
-  Outcome<BucketAddress> address =
+  std::expected<BucketAddress, Failure> address =
       address_of(bucket, endpoint.empty() ? "https://storage." + options.universe : endpoint);
-  if (address.failure) return *address.failure;
+  if (!address) return std::unexpected(address.error());
 
   return std::make_shared<Bucket>(
-      std::move(address.value), emulator.empty() ? std::make_unique<google::Credentials>(std::move(options)) : nullptr,
+      std::move(*address), emulator.empty() ? std::make_unique<google::Credentials>(std::move(options)) : nullptr,
       settings.environment());
 }
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
-  Outcome<std::shared_ptr<Bucket>> bucket =
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings) {
+  std::expected<std::shared_ptr<Bucket>, Failure> bucket =
       open_bucket(settings, "https://www.googleapis.com/auth/devstorage.read_write");
-  if (bucket.failure) return *bucket.failure;
-  Outcome<Keys> keys = keys_of(settings);
-  if (keys.failure) return *keys.failure;
-  return std::shared_ptr<Backend>(std::make_shared<BucketBackend>(
-      std::move(bucket.value), normal_prefix(settings.text("prefix")), std::move(keys.value)));
+  if (!bucket) return std::unexpected(bucket.error());
+  std::expected<Keys, Failure> keys = keys_of(settings);
+  if (!keys) return std::unexpected(keys.error());
+  return std::shared_ptr<Backend>(
+      std::make_shared<BucketBackend>(std::move(*bucket), normal_prefix(settings.text("prefix")), std::move(*keys)));
 }
 
 }  // namespace pravo::remote::gcs

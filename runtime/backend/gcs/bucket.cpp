@@ -58,7 +58,7 @@ std::string Bucket::objects_url() const {
   return fmt::format("{}{}/b/{}/o", address_.origin, address_.api, escape_component(address_.name));
 }
 
-Outcome<WebResponse> Bucket::send(WebRequest request) {
+std::expected<WebResponse, Failure> Bucket::send(WebRequest request) {
   return credentials_ ? credentials_->send(web_, std::move(request)) : web_.send(request);
 }
 
@@ -78,70 +78,76 @@ Failure Bucket::failure(const WebResponse& response, std::string_view verb, std:
   return out;
 }
 
-Outcome<std::vector<std::string>> Bucket::list(const std::string& prefix) { return list_below(prefix, "/"); }
+std::expected<std::vector<std::string>, Failure> Bucket::list(const std::string& prefix) {
+  return list_below(prefix, "/");
+}
 
-Outcome<std::vector<std::string>> Bucket::list_below(const std::string& prefix, const std::string& delimiter) {
+std::expected<std::vector<std::string>, Failure> Bucket::list_below(const std::string& prefix,
+                                                                    const std::string& delimiter) {
   std::vector<std::string> names;
   std::string page;
   do {
     oauth::Fields query = {{"prefix", prefix}};
     if (!delimiter.empty()) query.emplace_back("delimiter", delimiter);
     if (!page.empty()) query.emplace_back("pageToken", page);
-    const Outcome<WebResponse> reply = send({"GET", oauth::with_query(objects_url(), query)});
-    if (reply.failure) return *reply.failure;
-    if (reply.value.status != 200) return failure(reply.value, "list", prefix);
-    const JsonView listing(reply.value.body);
+    const std::expected<WebResponse, Failure> reply = send({"GET", oauth::with_query(objects_url(), query)});
+    if (!reply) return std::unexpected(reply.error());
+    if (reply->status != 200) return std::unexpected(failure(*reply, "list", prefix));
+    const JsonView listing(reply->body);
     const std::string next = listing["nextPageToken"].text();
     if (listing["kind"].text() != "storage#objects" || (!next.empty() && next == page))
-      return Failure{Failure::Kind::Transient,
-                     fmt::format("cannot list `{}`: the reply is malformed", describe(prefix))};
+      return std::unexpected(
+          Failure{Failure::Kind::Transient, fmt::format("cannot list `{}`: the reply is malformed", describe(prefix))});
     for (const JsonView& item : listing["items"].elements()) names.push_back(item["name"].text());
     page = next;
   } while (!page.empty());
   return names;
 }
 
-Outcome<Stored> Bucket::read(const std::string& object, const Keys& keys) {
+std::expected<Stored, Failure> Bucket::read(const std::string& object, const Keys& keys) {
   const auto unreliable = [&](std::string_view why) {
     return Failure{Failure::Kind::Transient, fmt::format("cannot read `{}`: {}", describe(object), why)};
   };
   // Twice, since others may create the object between the two requests.
   for (int attempt = 0; attempt < 2; ++attempt) {
-    Outcome<WebResponse> reply =
+    std::expected<WebResponse, Failure> reply =
         send({"GET", fmt::format("{}/{}?alt=media", objects_url(), escape_component(object)), key_headers(keys)});
-    if (reply.failure) return *reply.failure;
-    if (reply.value.status == 404) {
+    if (!reply) return std::unexpected(reply.error());
+    if (reply->status == 404) {
       // A missing bucket and a wrong endpoint give the same status.
-      const Outcome<std::vector<std::string>> names = list(object);
-      if (names.failure) return *names.failure;
-      if (std::ranges::count(names.value, object) == 0) return Stored{};
+      const std::expected<std::vector<std::string>, Failure> names = list(object);
+      if (!names) return std::unexpected(names.error());
+      if (std::ranges::count(*names, object) == 0) return Stored{};
       continue;
     }
-    if (reply.value.status != 200) return failure(reply.value, "read", object);
-    std::string generation = reply.value.header("x-goog-generation");
-    if (generation.empty()) return unreliable("the reply names no generation");
-    if (!matches_checksum(reply.value)) return unreliable("the data does not match its checksum");
-    return Stored{std::move(reply.value.body), std::move(generation)};
+    if (reply->status != 200) return std::unexpected(failure(*reply, "read", object));
+    std::string generation = reply->header("x-goog-generation");
+    if (generation.empty()) return std::unexpected(unreliable("the reply names no generation"));
+    if (!matches_checksum(*reply)) return std::unexpected(unreliable("the data does not match its checksum"));
+    return Stored{std::move(reply->body), std::move(generation)};
   }
-  return unreliable("it is listed, but not found");
+  return std::unexpected(unreliable("it is listed, but not found"));
 }
 
-Outcome<std::string> Bucket::download(const std::string& object, const std::string& generation) {
+std::expected<std::string, Failure> Bucket::download(const std::string& object, const std::string& generation) {
   oauth::Fields query = {{"alt", "media"}};
   if (!generation.empty()) query.emplace_back("generation", generation);
-  Outcome<WebResponse> reply = send({"GET", oauth::with_query(objects_url() + '/' + escape_component(object), query)});
-  if (reply.failure) return *reply.failure;
-  if (reply.value.status == 404)
-    return Failure{Failure::Kind::Permanent, fmt::format("`{}` does not exist{}", describe(object),
-                                                         generation.empty() ? "" : " in generation " + generation)};
-  if (reply.value.status != 200) return failure(reply.value, "read", object);
-  if (matches_checksum(reply.value)) return std::move(reply.value.body);
-  return Failure{Failure::Kind::Transient,
-                 fmt::format("cannot read `{}`: the data does not match its checksum", describe(object))};
+  std::expected<WebResponse, Failure> reply =
+      send({"GET", oauth::with_query(objects_url() + '/' + escape_component(object), query)});
+  if (!reply) return std::unexpected(reply.error());
+  if (reply->status == 404)
+    return std::unexpected(
+        Failure{Failure::Kind::Permanent, fmt::format("`{}` does not exist{}", describe(object),
+                                                      generation.empty() ? "" : " in generation " + generation)});
+  if (reply->status != 200) return std::unexpected(failure(*reply, "read", object));
+  if (matches_checksum(*reply)) return std::move(reply->body);
+  return std::unexpected(
+      Failure{Failure::Kind::Transient,
+              fmt::format("cannot read `{}`: the data does not match its checksum", describe(object))});
 }
 
-Outcome<std::string> Bucket::write(const std::string& object, std::string_view data,
-                                   const std::optional<std::string>& generation, const Keys& keys) {
+std::expected<std::string, Failure> Bucket::write(const std::string& object, std::string_view data,
+                                                  const std::optional<std::string>& generation, const Keys& keys) {
   const std::string digest = runtime::md5(data);
   std::string boundary = to_hex(digest);
   while (data.find(boundary) != std::string_view::npos) boundary = to_hex(runtime::md5(boundary));
@@ -159,22 +165,22 @@ Outcome<std::string> Bucket::write(const std::string& object, std::string_view d
   const std::string url = fmt::format("{}/upload/storage/v1/b/{}/o", address_.origin, escape_component(address_.name));
   WebRequest request{"POST", oauth::with_query(url, query), key_headers(keys), body};
   request.headers.emplace_back("Content-Type", "multipart/related; boundary=" + boundary);
-  const Outcome<WebResponse> reply = send(std::move(request));
-  if (reply.failure) return *reply.failure;
-  if (!reply.value.ok()) return failure(reply.value, "write", object);
-  std::string written = JsonView(reply.value.body)["generation"].text();
+  const std::expected<WebResponse, Failure> reply = send(std::move(request));
+  if (!reply) return std::unexpected(reply.error());
+  if (!reply->ok()) return std::unexpected(failure(*reply, "write", object));
+  std::string written = JsonView(reply->body)["generation"].text();
   if (!written.empty()) return written;
-  return Failure{Failure::Kind::Transient,
-                 fmt::format("cannot write `{}`: the reply names no generation", describe(object))};
+  return std::unexpected(Failure{Failure::Kind::Transient,
+                                 fmt::format("cannot write `{}`: the reply names no generation", describe(object))});
 }
 
 Status Bucket::remove(const std::string& object, const std::string& generation) {
   oauth::Fields query;
   if (!generation.empty()) query.emplace_back("ifGenerationMatch", generation);
-  const Outcome<WebResponse> reply =
+  const std::expected<WebResponse, Failure> reply =
       send({"DELETE", oauth::with_query(objects_url() + '/' + escape_component(object), query)});
-  if (reply.failure || reply.value.ok() || reply.value.status == 404) return reply.failure;
-  return failure(reply.value, "delete", object);
+  if (!reply || reply->ok() || reply->status == 404) return status_of(reply);
+  return failure(*reply, "delete", object);
 }
 
 }  // namespace pravo::remote::gcs

@@ -1,6 +1,7 @@
 // The objects of a bucket of Google Cloud Storage, by its JSON API.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -33,22 +34,22 @@ class Bucket {
 
   std::string describe(std::string_view object) const;
   // The names that have no `/` after the prefix.
-  Outcome<std::vector<std::string>> list(const std::string& prefix);
+  std::expected<std::vector<std::string>, Failure> list(const std::string& prefix);
   // With an empty delimiter, all names with the prefix.
-  Outcome<std::vector<std::string>> list_below(const std::string& prefix, const std::string& delimiter);
+  std::expected<std::vector<std::string>, Failure> list_below(const std::string& prefix, const std::string& delimiter);
   // An object that must exist, in this generation; empty: the current one.
-  Outcome<std::string> download(const std::string& object, const std::string& generation);
-  Outcome<Stored> read(const std::string& object, const Keys& keys = {});
+  std::expected<std::string, Failure> download(const std::string& object, const std::string& generation);
+  std::expected<Stored, Failure> read(const std::string& object, const Keys& keys = {});
   // On condition that the object has this generation, or with an empty one that it does not exist. Nothing is no
   // condition.
-  Outcome<std::string> write(const std::string& object, std::string_view data,
-                             const std::optional<std::string>& generation, const Keys& keys = {});
+  std::expected<std::string, Failure> write(const std::string& object, std::string_view data,
+                                            const std::optional<std::string>& generation, const Keys& keys = {});
   // An empty generation is no condition. An object that does not exist is no failure.
   Status remove(const std::string& object, const std::string& generation);
 
  private:
   std::string objects_url() const;
-  Outcome<WebResponse> send(WebRequest request);
+  std::expected<WebResponse, Failure> send(WebRequest request);
   Failure failure(const WebResponse& response, std::string_view verb, std::string_view object) const;
 
   const BucketAddress address_;

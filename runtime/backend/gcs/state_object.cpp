@@ -20,16 +20,18 @@ class SideObjects final : public SideStore {
   SideObjects(Bucket& bucket, const std::string& state, const Keys& keys)
       : bucket_(bucket), prefix_(state + ".pravoc/"), keys_(keys) {}
 
-  Outcome<std::vector<std::string>> list() override { return side_names(bucket_.list(prefix_), prefix_); }
+  std::expected<std::vector<std::string>, Failure> list() override {
+    return side_names(bucket_.list(prefix_), prefix_);
+  }
 
-  Outcome<std::optional<std::string>> get(const std::string& name) override {
-    Outcome<Stored> stored = bucket_.read(prefix_ + name, keys_);
-    if (stored.failure) return *stored.failure;
-    return std::move(stored.value.data);
+  std::expected<std::optional<std::string>, Failure> get(const std::string& name) override {
+    std::expected<Stored, Failure> stored = bucket_.read(prefix_ + name, keys_);
+    if (!stored) return std::unexpected(stored.error());
+    return std::move(stored->data);
   }
 
   Status put(const std::string& name, std::string_view data) override {
-    return bucket_.write(prefix_ + name, data, std::nullopt, keys_).failure;
+    return status_of(bucket_.write(prefix_ + name, data, std::nullopt, keys_));
   }
 
   Status remove(std::span<const std::string> names) override {
@@ -55,8 +57,8 @@ class StateObject final : public Client {
         side_(bucket, state_, keys_) {}
 
   std::string name() const override { return bucket_.describe(state_); }
-  Outcome<Stored> get() override { return bucket_.read(state_, keys_); }
-  Outcome<std::string> put(std::string_view data, const Stored& base) override {
+  std::expected<Stored, Failure> get() override { return bucket_.read(state_, keys_); }
+  std::expected<std::string, Failure> put(std::string_view data, const Stored& base) override {
     return bucket_.write(state_, data, base.version, keys_);
   }
   Status remove() override { return bucket_.remove(state_, ""); }
@@ -64,51 +66,51 @@ class StateObject final : public Client {
   bool has_lock() const override { return true; }
   std::vector<std::string> lasting_locks() const override { return {"file"}; }
 
-  Outcome<LockAttempt> lock(const LockInfo& info) override {
+  std::expected<LockAttempt, Failure> lock(const LockInfo& info) override {
     const std::lock_guard guard(mutex_);
     own_id_ = info.id;
     generation_.clear();
     const std::string text = runtime::format_lock_info(info, bucket_.describe(lock_));
     for (int round = 0; round < 3; ++round) {
-      const Outcome<std::string> created = bucket_.write(lock_, text, "");
-      if (!created.failure) return acquired(created.value);
-      if (created.failure->kind != Failure::Kind::Conflict) return *created.failure;
-      const Outcome<std::optional<FoundLock>> found = find_lock();
-      if (found.failure) return *found.failure;
-      if (!found.value) continue;  // it was released meanwhile
-      return is_own(*found.value) ? acquired(found.value->info.id) : LockAttempt{false, found.value->info};
+      const std::expected<std::string, Failure> created = bucket_.write(lock_, text, "");
+      if (created) return acquired(*created);
+      if (created.error().kind != Failure::Kind::Conflict) return std::unexpected(created.error());
+      const std::expected<std::optional<FoundLock>, Failure> found = find_lock();
+      if (!found) return std::unexpected(found.error());
+      if (!*found) continue;  // it was released meanwhile
+      return is_own(**found) ? acquired((*found)->info.id) : LockAttempt{false, (*found)->info};
     }
     return LockAttempt{};
   }
 
-  Outcome<LockAttempt> lock_over(const LockInfo& former, const LockInfo& info) override {
-    const Outcome<std::optional<FoundLock>> found = find_lock();
-    if (found.failure) return *found.failure;
-    if (found.value && found.value->info.lease == former.lease) {
+  std::expected<LockAttempt, Failure> lock_over(const LockInfo& former, const LockInfo& info) override {
+    const std::expected<std::optional<FoundLock>, Failure> found = find_lock();
+    if (!found) return std::unexpected(found.error());
+    if (*found && (*found)->info.lease == former.lease) {
       const std::lock_guard guard(mutex_);
       own_id_ = info.id;
       generation_.clear();
-      const Outcome<std::string> written =
-          bucket_.write(lock_, runtime::format_lock_info(info, bucket_.describe(lock_)), found.value->info.id);
-      if (!written.failure) return acquired(written.value);
-      if (written.failure->kind != Failure::Kind::Conflict) return *written.failure;
+      const std::expected<std::string, Failure> written =
+          bucket_.write(lock_, runtime::format_lock_info(info, bucket_.describe(lock_)), (*found)->info.id);
+      if (written) return acquired(*written);
+      if (written.error().kind != Failure::Kind::Conflict) return std::unexpected(written.error());
     }
     return lock(info);
   }
 
-  Outcome<bool> holds_lock() override {
-    const Outcome<std::optional<FoundLock>> found = find_lock();
-    if (found.failure) return *found.failure;
+  std::expected<bool, Failure> holds_lock() override {
+    const std::expected<std::optional<FoundLock>, Failure> found = find_lock();
+    if (!found) return std::unexpected(found.error());
     const std::lock_guard guard(mutex_);
-    return found.value && found.value->info.id == generation_;
+    return *found && (*found)->info.id == generation_;
   }
 
   Status unlock() override {
     const std::lock_guard guard(mutex_);
     if (generation_.empty()) {
-      const Outcome<std::optional<FoundLock>> found = find_lock();
-      if (!found.value || !is_own(*found.value)) return found.failure;
-      generation_ = found.value->info.id;
+      const std::expected<std::optional<FoundLock>, Failure> found = find_lock();
+      if (!found || !*found || !is_own(**found)) return status_of(found);
+      generation_ = (*found)->info.id;
     }
     Status failure = bucket_.remove(lock_, generation_);
     if (failure && failure->kind != Failure::Kind::Conflict) return failure;
@@ -116,30 +118,30 @@ class StateObject final : public Client {
     return std::nullopt;
   }
 
-  Outcome<std::optional<LockInfo>> holder() override {
-    const Outcome<std::optional<FoundLock>> found = find_lock();
-    if (found.failure) return *found.failure;
-    return found.value ? std::optional(found.value->info) : std::nullopt;
+  std::expected<std::optional<LockInfo>, Failure> holder() override {
+    const std::expected<std::optional<FoundLock>, Failure> found = find_lock();
+    if (!found) return std::unexpected(found.error());
+    return *found ? std::optional((*found)->info) : std::nullopt;
   }
 
   Status force_unlock(const std::string& id) override {
-    const Outcome<std::optional<FoundLock>> found = find_lock();
-    if (found.failure) return found.failure;
-    if (!found.value) return Failure{Failure::Kind::Conflict, "it is not locked"};
+    const std::expected<std::optional<FoundLock>, Failure> found = find_lock();
+    if (!found) return found.error();
+    if (!*found) return Failure{Failure::Kind::Conflict, "it is not locked"};
     // A run that never saw the reply to its request for the lock could report only the stored id.
-    if (id.empty() || (id != found.value->info.id && id != found.value->stored_id))
-      return Failure{Failure::Kind::Conflict, fmt::format("its lock has the id `{}`", found.value->info.id)};
-    return bucket_.remove(lock_, found.value->info.id);
+    if (id.empty() || (id != (*found)->info.id && id != (*found)->stored_id))
+      return Failure{Failure::Kind::Conflict, fmt::format("its lock has the id `{}`", (*found)->info.id)};
+    return bucket_.remove(lock_, (*found)->info.id);
   }
 
   SideStore* side_store() override { return &side_; }
 
  private:
-  Outcome<std::optional<FoundLock>> find_lock() {
-    const Outcome<Stored> stored = bucket_.read(lock_);
-    if (stored.failure) return *stored.failure;
-    if (!stored.value.data) return std::optional<FoundLock>();
-    FoundLock found{runtime::parse_lock_info(*stored.value.data), stored.value.version};
+  std::expected<std::optional<FoundLock>, Failure> find_lock() {
+    const std::expected<Stored, Failure> stored = bucket_.read(lock_);
+    if (!stored) return std::unexpected(stored.error());
+    if (!stored->data) return std::optional<FoundLock>();
+    FoundLock found{runtime::parse_lock_info(*stored->data), stored->version};
     found.info.id.swap(found.stored_id);
     return std::optional(std::move(found));
   }

@@ -51,10 +51,11 @@ Status Api::discover() {
                                     : environment_.find(token_variable(host_)) ? token_variable(host_)
                                                                                : "the CLI configuration");
     if (token_.empty()) token_ = login.token;
-    for (const char* service : {"tfe.v2.1", "tfe.v2"})
-      if (base_.empty()) base_ = services.find(host_, service, problem);
-    if (!base_.empty()) return std::nullopt;
-    return Failure{Failure::Kind::Permanent, "cannot find the API for states: " + problem};
+    const auto base =
+        services.find(host_, "tfe.v2.1").or_else([&](const auto&) { return services.find(host_, "tfe.v2"); });
+    if (!base) return Failure{Failure::Kind::Permanent, "cannot find the API for states: " + base.error()};
+    base_ = *base;
+    return std::nullopt;
   }
   if (problem.empty())
     problem = fmt::format("{}run `terraform login {}`",
@@ -62,43 +63,46 @@ Status Api::discover() {
   return Failure{Failure::Kind::Denied, fmt::format("there is no token for `{}`: {}", host_, problem)};
 }
 
-Outcome<WebResponse> Api::send(const std::string& method, const std::string& path, std::string_view body) {
+std::expected<WebResponse, Failure> Api::send(const std::string& method, const std::string& path,
+                                              std::string_view body) {
   constexpr int kMostThrottled = 10;
-  if (Status failure = discover()) return *failure;
+  if (Status failure = discover()) return std::unexpected(*failure);
   const WebRequest request{method,
                            base_ + path,
                            {{"Authorization", "Bearer " + token_}, {"Content-Type", "application/vnd.api+json"}},
                            body};
   for (int throttled = 0;; ++throttled) {
-    Outcome<WebResponse> reply = web_.send(request);
-    if (reply.value.status != 429 || throttled == kMostThrottled) {
-      if (reply.value.status >= 400) reply.value.reason = first_error(request, reply.value);
+    std::expected<WebResponse, Failure> reply = web_.send(request);
+    if (!reply) return reply;
+    if (reply->status != 429 || throttled == kMostThrottled) {
+      if (reply->status >= 400) reply->reason = first_error(request, *reply);
       return reply;
     }
-    const double seconds = std::strtod(reply.value.header("x-ratelimit-reset").c_str(), nullptr);
+    const double seconds = std::strtod(reply->header("x-ratelimit-reset").c_str(), nullptr);
     std::this_thread::sleep_for(std::chrono::duration<double>(seconds > 0.1 ? std::min(seconds, 2.0) : 0.1));
   }
 }
 
-Outcome<std::string> Api::fetch(const std::string& method, const std::string& path, std::string_view action,
-                                std::string_view body) {
-  Outcome<WebResponse> reply = send(method, path, body);
-  if (reply.failure) return *reply.failure;
-  if (reply.value.ok()) return std::move(reply.value.body);
-  return reply.value.failure(action, reply.value.status == 404 ? "the token may lack the permission" : "");
+std::expected<std::string, Failure> Api::fetch(const std::string& method, const std::string& path,
+                                               std::string_view action, std::string_view body) {
+  std::expected<WebResponse, Failure> reply = send(method, path, body);
+  if (!reply) return std::unexpected(reply.error());
+  if (reply->ok()) return std::move(reply->body);
+  return std::unexpected(reply->failure(action, reply->status == 404 ? "the token may lack the permission" : ""));
 }
 
-Outcome<bool> Api::list(const std::string& path, std::string_view action,
-                        const std::function<void(const JsonView&)>& visit) {
+std::expected<bool, Failure> Api::list(const std::string& path, std::string_view action,
+                                       const std::function<void(const JsonView&)>& visit) {
   for (int64_t page = 1;;) {
-    const Outcome<WebResponse> reply =
+    const std::expected<WebResponse, Failure> reply =
         send("GET", oauth::with_query(path, {{"page%5Bnumber%5D", std::to_string(page)}, {"page%5Bsize%5D", "100"}}));
-    if (reply.failure) return *reply.failure;
-    if (reply.value.status == 404 && page == 1) return false;
-    if (!reply.value.ok()) return reply.value.failure(action);
-    const JsonView document(reply.value.body);
+    if (!reply) return std::unexpected(reply.error());
+    if (reply->status == 404 && page == 1) return false;
+    if (!reply->ok()) return std::unexpected(reply->failure(action));
+    const JsonView document(reply->body);
     if (!document["data"].exists())
-      return Failure{Failure::Kind::Transient, fmt::format("cannot {}: the reply is malformed", action)};
+      return std::unexpected(
+          Failure{Failure::Kind::Transient, fmt::format("cannot {}: the reply is malformed", action)});
     for (const JsonView& item : document["data"].elements()) visit(item);
     const int64_t next = document["meta"]["pagination"]["next-page"].number().value_or(0);
     if (next <= page) return true;
@@ -106,16 +110,16 @@ Outcome<bool> Api::list(const std::string& path, std::string_view action,
   }
 }
 
-Outcome<std::string> Api::download(const std::string& address) {
+std::expected<std::string, Failure> Api::download(const std::string& address) {
   constexpr int kMostRedirects = 10;
   WebRequest request{"GET", install::resolve_url(base_, address), {{"Authorization", "Bearer " + token_}}};
   for (int redirects = 0;; ++redirects) {
-    if (Status failure = require_tls(base_, request.url)) return *failure;
-    Outcome<WebResponse> reply = storage_.send(request);
-    if (reply.failure) return *reply.failure;
-    if (reply.value.status == 200) return std::move(reply.value.body);
-    const std::string location = reply.value.header("location");
-    if (location.empty() || redirects == kMostRedirects) return reply.value.failure("download the state");
+    if (Status failure = require_tls(base_, request.url)) return std::unexpected(*failure);
+    std::expected<WebResponse, Failure> reply = storage_.send(request);
+    if (!reply) return std::unexpected(reply.error());
+    if (reply->status == 200) return std::move(reply->body);
+    const std::string location = reply->header("location");
+    if (location.empty() || redirects == kMostRedirects) return std::unexpected(reply->failure("download the state"));
     const std::string next = install::resolve_url(request.url, location);
     if (!install::is_same_origin(next, request.url)) request.headers.clear();
     request.url = next;
@@ -126,8 +130,8 @@ Status Api::upload(const std::string& address, std::string_view data) {
   const WebRequest request{
       "PUT", install::resolve_url(base_, address), {{"Content-Type", "application/octet-stream"}}, data};
   if (Status failure = require_tls(base_, request.url)) return failure;
-  const Outcome<WebResponse> reply = storage_.send(request);
-  return reply.failure || reply.value.ok() ? reply.failure : reply.value.failure("upload the state");
+  const std::expected<WebResponse, Failure> reply = storage_.send(request);
+  return !reply || reply->ok() ? status_of(reply) : reply->failure("upload the state");
 }
 
 }  // namespace pravo::remote::hosted

@@ -1,6 +1,7 @@
 // The JSON:API of HCP Terraform, Terraform Enterprise and compatible servers.
 #pragma once
 
+#include <expected>
 #include <functional>
 #include <mutex>
 #include <string>
@@ -23,15 +24,16 @@ class Api {
 
   const std::string& host() const { return host_; }
   // A response of any status is a success. It waits out throttling.
-  Outcome<WebResponse> send(const std::string& method, const std::string& path, std::string_view body = {});
+  std::expected<WebResponse, Failure> send(const std::string& method, const std::string& path,
+                                           std::string_view body = {});
   // The body of a response that is ok; any other is a failure to do `action`.
-  Outcome<std::string> fetch(const std::string& method, const std::string& path, std::string_view action,
-                             std::string_view body = {});
+  std::expected<std::string, Failure> fetch(const std::string& method, const std::string& path, std::string_view action,
+                                            std::string_view body = {});
   // Visits the items of all pages. False if the server does not have the list, or hides it.
-  Outcome<bool> list(const std::string& path, std::string_view action,
-                     const std::function<void(const JsonView&)>& visit);
+  std::expected<bool, Failure> list(const std::string& path, std::string_view action,
+                                    const std::function<void(const JsonView&)>& visit);
   // These addresses are secrets.
-  Outcome<std::string> download(const std::string& address);
+  std::expected<std::string, Failure> download(const std::string& address);
   Status upload(const std::string& address, std::string_view data);
 
  private:

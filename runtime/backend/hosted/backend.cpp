@@ -14,11 +14,11 @@ Failure invalid_hosted_setting(const char* argument, std::string_view why) {
   return {Failure::Kind::Permanent, std::string("`").append(argument).append("` ").append(why), argument};
 }
 
-Outcome<std::shared_ptr<Backend>> open_organization(const Settings& settings, const std::string& host,
-                                                    hosted::Selection selection) {
-  if (selection.organization.empty()) return invalid_hosted_setting("organization", "is required");
+std::expected<std::shared_ptr<Backend>, Failure> open_organization(const Settings& settings, const std::string& host,
+                                                                   hosted::Selection selection) {
+  if (selection.organization.empty()) return std::unexpected(invalid_hosted_setting("organization", "is required"));
   if (host.find_first_of("/@?# ") != std::string::npos)
-    return invalid_hosted_setting("hostname", "must be a host name, without `https://`");
+    return std::unexpected(invalid_hosted_setting("hostname", "must be a host name, without `https://`"));
   return std::shared_ptr<Backend>(
       std::make_shared<hosted::Organization>(host.empty() ? kUsualHost : install::comparable_host(host),
                                              settings.text("token"), std::move(selection), settings.environment()));
@@ -26,7 +26,7 @@ Outcome<std::shared_ptr<Backend>> open_organization(const Settings& settings, co
 
 }  // namespace
 
-Outcome<std::shared_ptr<Backend>> configure_cloud(const Settings& settings) {
+std::expected<std::shared_ptr<Backend>, Failure> configure_cloud(const Settings& settings) {
   const Settings workspaces = settings.nested("workspaces");
   hosted::Selection selection{.organization = settings.text("organization", {"TF_CLOUD_ORGANIZATION"}),
                               .is_cloud = true,
@@ -36,22 +36,22 @@ Outcome<std::shared_ptr<Backend>> configure_cloud(const Settings& settings) {
   const std::vector<std::string> tags = workspaces.texts("tags");
   if (const Value given = workspaces.get("tags");
       !given.is_null() && (!given.is_compound() || given.length() != tags.size()))
-    return invalid_hosted_setting("workspaces", "must have a list or a map of strings as its `tags`");
+    return std::unexpected(invalid_hosted_setting("workspaces", "must have a list or a map of strings as its `tags`"));
   if (selection.tag_values.empty()) selection.tags = tags;
   selection.name = tags.empty() ? workspaces.text("name", {"TF_WORKSPACE"}) : workspaces.text("name");
   if (selection.name.empty() == tags.empty())
-    return invalid_hosted_setting("workspaces", "must have either `name` or `tags`");
+    return std::unexpected(invalid_hosted_setting("workspaces", "must have either `name` or `tags`"));
   return open_organization(settings, settings.text("hostname", {"TF_CLOUD_HOSTNAME"}), std::move(selection));
 }
 
-Outcome<std::shared_ptr<Backend>> configure_remote(const Settings& settings) {
+std::expected<std::shared_ptr<Backend>, Failure> configure_remote(const Settings& settings) {
   const Settings workspaces = settings.nested("workspaces");
   hosted::Selection selection{.organization = settings.text("organization"),
                               .is_written = workspaces.has("name"),
                               .name = workspaces.text("name"),
                               .prefix = workspaces.text("prefix")};
   if (selection.name.empty() == selection.prefix.empty())
-    return invalid_hosted_setting("workspaces", "must have either `name` or `prefix`");
+    return std::unexpected(invalid_hosted_setting("workspaces", "must have either `name` or `prefix`"));
   return open_organization(settings, settings.text("hostname"), std::move(selection));
 }
 

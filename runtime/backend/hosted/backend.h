@@ -1,11 +1,13 @@
 // The settings of the `cloud` block and the `remote` backend.
 #pragma once
 
+#include <expected>
+
 #include "runtime/backend/remote/client.h"
 
 namespace pravo::remote {
 
-Outcome<std::shared_ptr<Backend>> configure_cloud(const Settings& settings);
-Outcome<std::shared_ptr<Backend>> configure_remote(const Settings& settings);
+std::expected<std::shared_ptr<Backend>, Failure> configure_cloud(const Settings& settings);
+std::expected<std::shared_ptr<Backend>, Failure> configure_remote(const Settings& settings);
 
 }  // namespace pravo::remote

@@ -74,19 +74,20 @@ std::string Organization::path_by_name(const std::string& workspace) const {
 
 std::unique_ptr<Client> Organization::open(const std::string& workspace) { return open_state_client(*this, workspace); }
 
-Outcome<std::string> Organization::project_id() {
+std::expected<std::string, Failure> Organization::project_id() {
   std::string id;
   if (selection_.project.empty()) return id;
-  const Outcome<bool> listed =
+  const std::expected<bool, Failure> listed =
       api_.list(oauth::with_query(path() + "/projects", {{"filter%5Bnames%5D", selection_.project}}),
                 "list the projects", [&](const JsonView& item) {
                   if (item["attributes"]["name"].text() == selection_.project) id = item["id"].text();
                 });
-  if (id.empty()) return listed.failure.value_or(not_visible("project", selection_.project));
+  if (id.empty()) return std::unexpected(status_of(listed).value_or(not_visible("project", selection_.project)));
   return id;
 }
 
-Outcome<std::vector<std::string>> Organization::search(const std::string& part, const std::string& project) {
+std::expected<std::vector<std::string>, Failure> Organization::search(const std::string& part,
+                                                                      const std::string& project) {
   oauth::Fields query{{"search[name]", part},
                       {"search[tags]", fmt::format("{}", fmt::join(selection_.tags, ","))},
                       {"filter[project][id]", project}};
@@ -97,73 +98,76 @@ Outcome<std::vector<std::string>> Organization::search(const std::string& part, 
   }
   for (auto& field : query) field.first = escape_component(field.first);
   std::vector<std::string> names;
-  const Outcome<bool> listed =
+  const std::expected<bool, Failure> listed =
       api_.list(oauth::with_query(path() + "/workspaces", query), "list the workspaces", [&](const JsonView& item) {
         // The server matches anywhere in a name.
         if (const std::string name = item["attributes"]["name"].text();
             name.starts_with(selection_.prefix) && name != selection_.prefix)
           names.push_back(name.substr(selection_.prefix.size()));
       });
-  if (!listed.value) return listed.failure.value_or(not_visible("organization", selection_.organization));
+  if (!listed.value_or(false))
+    return std::unexpected(status_of(listed).value_or(not_visible("organization", selection_.organization)));
   return names;
 }
 
-Outcome<std::vector<std::string>> Organization::workspaces() {
-  const Outcome<std::string> project = project_id();
-  if (project.failure) return *project.failure;
-  return search(selection_.prefix, project.value);
+std::expected<std::vector<std::string>, Failure> Organization::workspaces() {
+  const std::expected<std::string, Failure> project = project_id();
+  if (!project) return std::unexpected(project.error());
+  return search(selection_.prefix, *project);
 }
 
-Outcome<Workspace> Organization::find(const std::string& workspace) {
+std::expected<Workspace, Failure> Organization::find(const std::string& workspace) {
   if (workspace == "default" && selection_.name.empty())
-    return Failure{Failure::Kind::Permanent, "hosted workspaces have no `default`, and no other one is selected"};
-  const Outcome<WebResponse> reply = api_.send("GET", path_by_name(workspace));
-  if (reply.failure) return *reply.failure;
-  if (reply.value.status == 404) return Workspace();
-  Workspace found = Workspace::parse(JsonView(reply.value.body)["data"]);
-  if (reply.value.ok() && !found.path.empty()) return found;
-  return reply.value.failure(fmt::format("read the workspace `{}`", full_name(workspace)),
-                             reply.value.ok() ? "the reply is malformed" : "");
+    return std::unexpected(
+        Failure{Failure::Kind::Permanent, "hosted workspaces have no `default`, and no other one is selected"});
+  const std::expected<WebResponse, Failure> reply = api_.send("GET", path_by_name(workspace));
+  if (!reply) return std::unexpected(reply.error());
+  if (reply->status == 404) return Workspace();
+  Workspace found = Workspace::parse(JsonView(reply->body)["data"]);
+  if (reply->ok() && !found.path.empty()) return found;
+  return std::unexpected(reply->failure(fmt::format("read the workspace `{}`", full_name(workspace)),
+                                        reply->ok() ? "the reply is malformed" : ""));
 }
 
-Outcome<Workspace> Organization::require(const std::string& workspace) {
-  Outcome<Workspace> found = find(workspace);
-  if (found.value.path.empty()) return found.failure.value_or(not_visible("workspace", full_name(workspace)));
+std::expected<Workspace, Failure> Organization::require(const std::string& workspace) {
+  std::expected<Workspace, Failure> found = find(workspace);
+  if (!found) return found;
+  if (found->path.empty()) return std::unexpected(not_visible("workspace", full_name(workspace)));
   if (selection_.tags.empty() && selection_.tag_values.empty()) return found;
   // It would be the state of another configuration.
-  const Outcome<std::vector<std::string>> tagged = search(workspace, "");
-  if (std::ranges::count(tagged.value, workspace) > 0) return found;
-  return tagged.failure.value_or(
+  const std::expected<std::vector<std::string>, Failure> tagged = search(workspace, "");
+  if (tagged && std::ranges::contains(*tagged, workspace)) return found;
+  return std::unexpected(status_of(tagged).value_or(
       Failure{Failure::Kind::Permanent,
-              fmt::format("the workspace `{}` lacks the `tags` of the `cloud` block", full_name(workspace))});
+              fmt::format("the workspace `{}` lacks the `tags` of the `cloud` block", full_name(workspace))}));
 }
 
-Outcome<bool> Organization::create(const std::string& workspace) {
-  const Outcome<Workspace> found = find(workspace);
-  if (found.failure) return *found.failure;
-  if (!found.value.path.empty()) return false;
-  const Outcome<std::string> project = project_id();
-  if (project.failure) return *project.failure;
-  if (Status failure = api_.fetch("POST", path() + "/workspaces",
-                                  fmt::format("find or create the workspace `{}`", full_name(workspace)),
-                                  new_workspace(selection_.hosted_name(workspace), selection_, project.value))
-                           .failure)
-    return *failure;
+std::expected<bool, Failure> Organization::create(const std::string& workspace) {
+  const std::expected<Workspace, Failure> found = find(workspace);
+  if (!found) return std::unexpected(found.error());
+  if (!found->path.empty()) return false;
+  const std::expected<std::string, Failure> project = project_id();
+  if (!project) return std::unexpected(project.error());
+  if (Status failure = status_of(api_.fetch("POST", path() + "/workspaces",
+                                            fmt::format("find or create the workspace `{}`", full_name(workspace)),
+                                            new_workspace(selection_.hosted_name(workspace), selection_, *project))))
+    return std::unexpected(*failure);
   return true;
 }
 
-Outcome<std::string> Organization::execution_mode(const std::string& workspace) {
-  const Outcome<Workspace> found = require(workspace);
-  if (found.failure) return *found.failure;
-  if (found.value.mode == "local") return found.value.mode;
+std::expected<std::string, Failure> Organization::execution_mode(const std::string& workspace) {
+  const std::expected<Workspace, Failure> found = require(workspace);
+  if (!found) return std::unexpected(found.error());
+  if (found->mode == "local") return found->mode;
   // An organization without remote runs ignores the mode.
-  const Outcome<std::string> features = api_.fetch("GET", path() + "/entitlement-set", "read the entitlements");
-  return JsonView(features.value)["data"]["attributes"]["operations"].raw() == "false" ? "local" : found.value.mode;
+  const std::expected<std::string, Failure> features =
+      api_.fetch("GET", path() + "/entitlement-set", "read the entitlements");
+  return JsonView(features.value_or(""))["data"]["attributes"]["operations"].raw() == "false" ? "local" : found->mode;
 }
 
-Outcome<std::vector<Variable>> Organization::variables(const std::string& workspace) {
-  const Outcome<Workspace> found = require(workspace);
-  if (found.failure) return *found.failure;
+std::expected<std::vector<Variable>, Failure> Organization::variables(const std::string& workspace) {
+  const std::expected<Workspace, Failure> found = require(workspace);
+  if (!found) return std::unexpected(found.error());
   std::vector<Variable> out;
   const auto add = [&](const JsonView& item) {
     const JsonView one = item["attributes"];
@@ -172,19 +176,19 @@ Outcome<std::vector<Variable>> Organization::variables(const std::string& worksp
                    one["hcl"].raw() == "true", one["category"].text() == "env"});
   };
   const std::string action = fmt::format("read the variables of `{}`", full_name(workspace));
-  Outcome<bool> listed = api_.list(found.value.path + "/all-vars", action, add);
+  std::expected<bool, Failure> listed = api_.list(found->path + "/all-vars", action, add);
   // The list of older servers lacks the variable sets.
   bool has_sets = false;
-  if (!listed.failure && !listed.value) {
-    listed.failure =
-        api_.list(found.value.path + "/varsets", action, [&](const JsonView&) { has_sets = true; }).failure;
-    if (!listed.failure && !has_sets) listed = api_.list(found.value.path + "/vars", action, add);
+  if (listed && !*listed) {
+    const auto sets = api_.list(found->path + "/varsets", action, [&](const JsonView&) { has_sets = true; });
+    if (!sets) return std::unexpected(sets.error());
+    if (!has_sets) listed = api_.list(found->path + "/vars", action, add);
   }
-  if (listed.value) return out;
-  return listed.failure.value_or(
+  if (listed.value_or(false)) return out;
+  return std::unexpected(status_of(listed).value_or(
       Failure{Failure::Kind::Denied, fmt::format("cannot {}: {}", action,
                                                  has_sets ? "the server does not list those of its variable sets"
-                                                          : "the token may lack the permission")});
+                                                          : "the token may lack the permission")}));
 }
 
 }  // namespace pravo::remote::hosted

@@ -1,6 +1,7 @@
 // The hosted workspaces that a `cloud` block or a `remote` backend selects (docs/reference/backends/cloud.md).
 #pragma once
 
+#include <expected>
 #include <map>
 #include <optional>
 #include <string>
@@ -51,7 +52,7 @@ class Organization final : public Backend {
 
   std::string only_workspace() const override;
   bool has_default() const override { return only_workspace() == "default"; }
-  Outcome<std::vector<std::string>> workspaces() override;
+  std::expected<std::vector<std::string>, Failure> workspaces() override;
   std::unique_ptr<Client> open(const std::string& workspace) override;
 
   Api& api() { return api_; }
@@ -63,19 +64,19 @@ class Organization final : public Backend {
   std::string full_name(const std::string& workspace) const;
   std::string path_by_name(const std::string& workspace) const;
   // One that exists, and that the configuration selects.
-  Outcome<Workspace> require(const std::string& workspace);
+  std::expected<Workspace, Failure> require(const std::string& workspace);
   // With local execution. False if it exists already.
-  Outcome<bool> create(const std::string& workspace);
+  std::expected<bool, Failure> create(const std::string& workspace);
   // `local`, or whatever else the server says.
-  Outcome<std::string> execution_mode(const std::string& workspace);
+  std::expected<std::string, Failure> execution_mode(const std::string& workspace);
   // With those of its variable sets.
-  Outcome<std::vector<Variable>> variables(const std::string& workspace);
+  std::expected<std::vector<Variable>, Failure> variables(const std::string& workspace);
 
  private:
   std::string path() const;
-  Outcome<Workspace> find(const std::string& workspace);
-  Outcome<std::vector<std::string>> search(const std::string& part, const std::string& project);
-  Outcome<std::string> project_id();
+  std::expected<Workspace, Failure> find(const std::string& workspace);
+  std::expected<std::vector<std::string>, Failure> search(const std::string& part, const std::string& project);
+  std::expected<std::string, Failure> project_id();
 
   Api api_;
   const Selection selection_;

@@ -51,46 +51,48 @@ class StateClient final : public Client {
   bool has_lock() const override { return true; }
   std::string id_of_kept_lock() const override { return id_; }
 
-  Outcome<Stored> get() override {
+  std::expected<Stored, Failure> get() override {
     const std::lock_guard lock(mutex_);
-    const Outcome<Version> version = current_version();
-    if (version.failure) return *version.failure;
-    Outcome<std::string> data = content_of(version.value);
-    if (data.failure) return *data.failure;
-    if (is_superseded(data.value)) return still_pending();
-    if (data.value.empty()) return Stored();
-    has_objects_ = std::ranges::any_of(JsonView(data.value)["resources"].elements(),
+    const std::expected<Version, Failure> version = current_version();
+    if (!version) return std::unexpected(version.error());
+    std::expected<std::string, Failure> data = content_of(*version);
+    if (!data) return std::unexpected(data.error());
+    if (is_superseded(*data)) return std::unexpected(still_pending());
+    if (data->empty()) return Stored();
+    has_objects_ = std::ranges::any_of(JsonView(*data)["resources"].elements(),
                                        [](const JsonView& one) { return one["mode"].text() == "managed"; });
-    return Stored{std::move(data.value), version.value.id};
+    return Stored{std::move(*data), version->id};
   }
 
-  Outcome<std::string> put(std::string_view data, const Stored& base) override {
+  std::expected<std::string, Failure> put(std::string_view data, const Stored& base) override {
     const std::lock_guard lock(mutex_);
     // The server would accept the lock of another job with the same token.
     if (!is_taken_)
-      return Failure{Failure::Kind::Permanent, "a hosted state is written only under its lock; omit `-lock=false`"};
-    const Outcome<Version> current = current_version();
-    if (current.failure) return *current.failure;
+      return std::unexpected(
+          Failure{Failure::Kind::Permanent, "a hosted state is written only under its lock; omit `-lock=false`"});
+    const std::expected<Version, Failure> current = current_version();
+    if (!current) return std::unexpected(current.error());
     const std::string before = base.data.value_or("");
     // An equal id saves the download. Another one proves nothing: Terrakube makes up an id for each answer.
-    if (current.value.id != base.version) {
-      Outcome<std::string> now = content_of(current.value);
-      if (now.failure) return now;
-      if (now.value != before && !is_superseded(now.value)) return Failure{Failure::Kind::Conflict, "it has changed"};
+    if (current->id != base.version) {
+      std::expected<std::string, Failure> now = content_of(*current);
+      if (!now) return now;
+      if (*now != before && !is_superseded(*now))
+        return std::unexpected(Failure{Failure::Kind::Conflict, "it has changed"});
     }
     const auto post = [&] {
       return api_.fetch("POST", path_ + "/state-versions", action("write"), new_state_version(data, base, is_inline_));
     };
-    Outcome<std::string> created = post();
+    std::expected<std::string, Failure> created = post();
     // Older servers have no addresses for uploads.
-    if (created.failure && created.failure->what.ends_with("value is empty: state") && !std::exchange(is_inline_, true))
+    if (!created && created.error().what.ends_with("value is empty: state") && !std::exchange(is_inline_, true))
       created = post();
-    if (created.failure) return created;
-    const JsonView version = JsonView(created.value)["data"];
+    if (!created) return created;
+    const JsonView version = JsonView(*created)["data"];
     const std::string address = version["attributes"]["hosted-state-upload-url"].text();
     if (!is_inline_ && address.empty())
-      return Failure{Failure::Kind::Transient, "the server named no address for the upload"};
-    if (Status failure = is_inline_ ? std::nullopt : api_.upload(address, data)) return *failure;
+      return std::unexpected(Failure{Failure::Kind::Transient, "the server named no address for the upload"});
+    if (Status failure = is_inline_ ? std::nullopt : api_.upload(address, data)) return std::unexpected(*failure);
     superseded_.insert(runtime::sha256_hex(before));
     superseded_.erase(runtime::sha256_hex(data));
     return version["id"].text();
@@ -101,42 +103,42 @@ class StateClient final : public Client {
     if (Status failure = unlock()) return failure;
     const std::string path = organization_.path_by_name(workspace_);
     if (!has_objects_) {
-      const Outcome<WebResponse> reply = api_.send("POST", path + "/actions/safe-delete");
-      if (reply.failure || reply.value.ok()) return reply.failure;
-      if (reply.value.status != 404) return reply.value.failure(action("delete"));
+      const std::expected<WebResponse, Failure> reply = api_.send("POST", path + "/actions/safe-delete");
+      if (!reply || reply->ok()) return status_of(reply);
+      if (reply->status != 404) return reply->failure(action("delete"));
     }
-    return api_.fetch("DELETE", path, action("delete")).failure;
+    return status_of(api_.fetch("DELETE", path, action("delete")));
   }
 
-  Outcome<LockAttempt> lock(const LockInfo& info) override {
+  std::expected<LockAttempt, Failure> lock(const LockInfo& info) override {
     const std::lock_guard lock(mutex_);
-    if (Status failure = locate()) return *failure;
+    if (Status failure = locate()) return std::unexpected(*failure);
     is_taken_ = false;
     reason_ = fmt::format("pravoc, {}, {}, {}, {}", info.who, info.created, info.operation, info.id);
-    const Outcome<std::string> reply =
+    const std::expected<std::string, Failure> reply =
         api_.fetch("POST", path_ + "/actions/lock", action("lock"), runtime::format_text_fields({{"reason", reason_}}));
-    if (reply.failure && reply.failure->kind != Failure::Kind::Conflict) return *reply.failure;
-    const Outcome<Workspace> now = reply.failure ? describe() : Workspace::parse(JsonView(reply.value)["data"]);
-    if (now.failure) return *now.failure;
+    if (!reply && reply.error().kind != Failure::Kind::Conflict) return std::unexpected(reply.error());
+    const std::expected<Workspace, Failure> now = !reply ? describe() : Workspace::parse(JsonView(*reply)["data"]);
+    if (!now) return std::unexpected(now.error());
     // Its holder's name proves nothing, since jobs share a token.
-    is_taken_ = !reply.failure || now.value.lock_reason == reason_;
-    owner_ = now.value.locked_by;
-    return LockAttempt{is_taken_, holder_of(now.value)};
+    is_taken_ = reply || now->lock_reason == reason_;
+    owner_ = now->locked_by;
+    return LockAttempt{is_taken_, holder_of(*now)};
   }
 
-  Outcome<bool> holds_lock() override {
+  std::expected<bool, Failure> holds_lock() override {
     const std::lock_guard lock(mutex_);
-    const Outcome<Workspace> now = describe();
-    if (now.failure) return *now.failure;
-    if (!now.value.is_locked) return is_taken_ = false;
-    if (!now.value.lock_reason.empty()) return now.value.lock_reason == reason_;
-    return is_taken_ && (owner_.empty() || now.value.locked_by == owner_);
+    const std::expected<Workspace, Failure> now = describe();
+    if (!now) return std::unexpected(now.error());
+    if (!now->is_locked) return is_taken_ = false;
+    if (!now->lock_reason.empty()) return now->lock_reason == reason_;
+    return is_taken_ && (owner_.empty() || now->locked_by == owner_);
   }
 
   Status unlock() override {
     if (reason_.empty()) return std::nullopt;
-    if (const Outcome<bool> holds = holds_lock(); !holds.value) return holds.failure;
-    Status failure = api_.fetch("POST", path_ + "/actions/unlock", action("unlock")).failure;
+    if (const std::expected<bool, Failure> holds = holds_lock(); !holds.value_or(false)) return status_of(holds);
+    Status failure = status_of(api_.fetch("POST", path_ + "/actions/unlock", action("unlock")));
     if (failure) return failure->what.find("still pending") == std::string::npos ? failure : still_pending();
     const std::lock_guard lock(mutex_);
     reason_.clear();
@@ -144,18 +146,18 @@ class StateClient final : public Client {
     return std::nullopt;
   }
 
-  Outcome<std::optional<LockInfo>> holder() override {
+  std::expected<std::optional<LockInfo>, Failure> holder() override {
     const std::lock_guard lock(mutex_);
-    const Outcome<Workspace> now = describe();
-    if (now.failure) return *now.failure;
-    return now.value.is_locked ? std::optional(holder_of(now.value)) : std::nullopt;
+    const std::expected<Workspace, Failure> now = describe();
+    if (!now) return std::unexpected(now.error());
+    return now->is_locked ? std::optional(holder_of(*now)) : std::nullopt;
   }
 
   Status force_unlock(const std::string& id) override {
     if (id != id_) return Failure{Failure::Kind::Conflict, fmt::format("its lock has the id `{}`", id_)};
     const std::lock_guard lock(mutex_);
     if (Status failure = locate()) return failure;
-    return api_.fetch("POST", path_ + "/actions/force-unlock", "remove the lock").failure;
+    return status_of(api_.fetch("POST", path_ + "/actions/force-unlock", "remove the lock"));
   }
 
  private:
@@ -179,19 +181,20 @@ class StateClient final : public Client {
 
   Status locate() {
     if (!path_.empty()) return std::nullopt;
-    Outcome<Workspace> found = organization_.require(workspace_);
-    path_ = std::move(found.value.path);
-    return found.failure;
+    std::expected<Workspace, Failure> found = organization_.require(workspace_);
+    if (found) path_ = std::move(found->path);
+    return status_of(found);
   }
 
-  Outcome<Workspace> describe() {
-    if (Status failure = locate()) return *failure;
-    const Outcome<std::string> reply = api_.fetch("GET", organization_.path_by_name(workspace_), action("read"));
-    if (reply.failure) return *reply.failure;
-    Workspace now = Workspace::parse(JsonView(reply.value)["data"]);
+  std::expected<Workspace, Failure> describe() {
+    if (Status failure = locate()) return std::unexpected(*failure);
+    const std::expected<std::string, Failure> reply =
+        api_.fetch("GET", organization_.path_by_name(workspace_), action("read"));
+    if (!reply) return std::unexpected(reply.error());
+    Workspace now = Workspace::parse(JsonView(*reply)["data"]);
     if (now.path == path_) return now;
-    return Failure{Failure::Kind::Transient,
-                   fmt::format("cannot {}: the reply is not about this workspace", action("read"))};
+    return std::unexpected(Failure{Failure::Kind::Transient,
+                                   fmt::format("cannot {}: the reply is not about this workspace", action("read"))});
   }
 
   // The server shows a state that this client has replaced until it has processed the upload.
@@ -200,28 +203,28 @@ class StateClient final : public Client {
   }
 
   // Empty if there is no state.
-  Outcome<std::string> content_of(const Version& version) {
+  std::expected<std::string, Failure> content_of(const Version& version) {
     if (version.id.empty()) return std::string();
-    if (version.address.empty()) return still_pending();
-    Outcome<std::string> data = api_.download(version.address);
-    if (!data.failure && data.value.empty()) return still_pending();
+    if (version.address.empty()) return std::unexpected(still_pending());
+    std::expected<std::string, Failure> data = api_.download(version.address);
+    if (data && data->empty()) return std::unexpected(still_pending());
     return data;
   }
 
-  Outcome<Version> current_version() {
-    if (Status failure = locate()) return *failure;
-    const Outcome<WebResponse> reply = api_.send("GET", path_ + "/current-state-version");
-    if (reply.failure) return *reply.failure;
-    const JsonView data = JsonView(reply.value.body)["data"];
-    if (reply.value.ok() && !data["id"].text().empty())
+  std::expected<Version, Failure> current_version() {
+    if (Status failure = locate()) return std::unexpected(*failure);
+    const std::expected<WebResponse, Failure> reply = api_.send("GET", path_ + "/current-state-version");
+    if (!reply) return std::unexpected(reply.error());
+    const JsonView data = JsonView(reply->body)["data"];
+    if (reply->ok() && !data["id"].text().empty())
       return Version{data["id"].text(), data["attributes"]["hosted-state-download-url"].text()};
-    if (reply.value.status != 404) return reply.value.failure(action("read"));
+    if (reply->status != 404) return std::unexpected(reply->failure(action("read")));
     // That status also means "not allowed".
-    const Outcome<Workspace> now = describe();
-    if (now.failure) return *now.failure;
-    if (!now.value.may_have_state || is_superseded("")) return Version();
-    return Failure{Failure::Kind::Denied,
-                   fmt::format("cannot {}: the token may not read its state versions", action("read"))};
+    const std::expected<Workspace, Failure> now = describe();
+    if (!now) return std::unexpected(now.error());
+    if (!now->may_have_state || is_superseded("")) return Version();
+    return std::unexpected(Failure{
+        Failure::Kind::Denied, fmt::format("cannot {}: the token may not read its state versions", action("read"))});
   }
 
   Organization& organization_;

@@ -22,7 +22,7 @@ class HttpBackend final : public Backend {
       : connection_(options, std::move(credentials)), endpoints_(std::move(endpoints)), retries_(retries) {}
 
   std::string only_workspace() const override { return "default"; }
-  Outcome<std::vector<std::string>> workspaces() override { return std::vector<std::string>(); }
+  std::expected<std::vector<std::string>, Failure> workspaces() override { return std::vector<std::string>(); }
   std::unique_ptr<Client> open(const std::string& /*workspace*/) override {
     return make_client(connection_, endpoints_);
   }
@@ -119,7 +119,7 @@ class SettingsReader {
 
 }  // namespace
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings) {
   SettingsReader reader(settings);
   Endpoints endpoints{reader.endpoint("address", "update_method", "POST"),
                       reader.endpoint("lock_address", "lock_method", "LOCK"),
@@ -127,7 +127,7 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
   if (endpoints.update.url.empty()) reader.refuse("address", "is required; set it or TF_HTTP_ADDRESS");
   std::shared_ptr<Backend> backend =
       std::make_shared<HttpBackend>(reader.web_options(), reader.credentials(), std::move(endpoints), reader.retries());
-  if (const Status& failure = reader.failure()) return *failure;
+  if (const Status& failure = reader.failure()) return std::unexpected(*failure);
   return backend;
 }
 

@@ -49,54 +49,55 @@ class HttpClient final : public Client {
   std::string name() const override { return name_; }
 
   // The version is a strong ETag, if there is one.
-  Outcome<Stored> get() override {
-    Outcome<WebResponse> answer = connection_.send({"GET", endpoints_.update.url});
-    if (answer.failure) return *answer.failure;
-    WebResponse& response = answer.value;
+  std::expected<Stored, Failure> get() override {
+    std::expected<WebResponse, Failure> answer = connection_.send({"GET", endpoints_.update.url});
+    if (!answer) return std::unexpected(answer.error());
+    WebResponse& response = *answer;
     if (response.status == 404 || response.status == 204) return Stored();
-    if (response.status != 200) return response.failure(action("read"));
+    if (response.status != 200) return std::unexpected(response.failure(action("read")));
     if (const std::string sum = response.header("content-md5"); !sum.empty() && !is_md5_of(sum, response.body))
-      return Failure{Failure::Kind::Transient, fmt::format("`{}` does not match its Content-MD5", name_)};
+      return std::unexpected(
+          Failure{Failure::Kind::Transient, fmt::format("`{}` does not match its Content-MD5", name_)});
     if (response.body.empty()) return Stored();
     const std::string tag = response.header("etag");
     return Stored{std::move(response.body), tag.starts_with('"') ? tag : ""};
   }
 
-  Outcome<std::string> put(std::string_view data, const Stored& base) override {
+  std::expected<std::string, Failure> put(std::string_view data, const Stored& base) override {
     // The second round is for a server that refuses the very ETag that it gives.
     for (std::string refused_tag;;) {
-      const Outcome<Stored> now = get();
-      if (now.failure) return *now.failure;
-      if (!is_same_state(now.value.data, base.data))
-        return Failure{Failure::Kind::Conflict, fmt::format("`{}` has changed", name_)};
+      const std::expected<Stored, Failure> now = get();
+      if (!now) return std::unexpected(now.error());
+      if (!is_same_state(now->data, base.data))
+        return std::unexpected(Failure{Failure::Kind::Conflict, fmt::format("`{}` has changed", name_)});
       WebRequest request{endpoints_.update.method, update_url(), {}, data};
       // Only for PUT does HTTP say that the address names what the body replaces.
-      const std::string& tag = now.value.version;
+      const std::string& tag = now->version;
       if (request.method == "PUT" && !tag.empty() && tag != refused_tag) request.headers.emplace_back("If-Match", tag);
-      const Outcome<WebResponse> answer = connection_.send(request);
-      if (answer.failure) return *answer.failure;
-      if (is_done(answer.value)) return std::string();
-      if (is_lock_refusal(answer.value))
-        return Failure{Failure::Kind::Conflict,
-                       answer.value.failure(action("write"), "this run does not hold the lock").what};
-      if (answer.value.status != 412 || request.headers.empty() || !refused_tag.empty())
-        return answer.value.failure(action("write"));
+      const std::expected<WebResponse, Failure> answer = connection_.send(request);
+      if (!answer) return std::unexpected(answer.error());
+      if (is_done(*answer)) return std::string();
+      if (is_lock_refusal(*answer))
+        return std::unexpected(
+            Failure{Failure::Kind::Conflict, answer->failure(action("write"), "this run does not hold the lock").what});
+      if (answer->status != 412 || request.headers.empty() || !refused_tag.empty())
+        return std::unexpected(answer->failure(action("write")));
       refused_tag = tag;
     }
   }
 
   Status remove() override {
-    const Outcome<WebResponse> answer = connection_.send({"DELETE", update_url()});
-    if (answer.failure || is_done(answer.value) || answer.value.status == 404) return answer.failure;
-    return answer.value.failure(action("delete"));
+    const std::expected<WebResponse, Failure> answer = connection_.send({"DELETE", update_url()});
+    if (!answer || is_done(*answer) || answer->status == 404) return status_of(answer);
+    return answer->failure(action("delete"));
   }
 
   bool has_lock() const override { return !endpoints_.lock.url.empty(); }
 
-  Outcome<LockAttempt> lock(const LockInfo& info) override {
+  std::expected<LockAttempt, Failure> lock(const LockInfo& info) override {
     const std::lock_guard guard(mutex_);
-    Outcome<LockAttempt> attempt = take(info);
-    if (!attempt.value.acquired) return attempt;
+    std::expected<LockAttempt, Failure> attempt = take(info);
+    if (!attempt || !attempt->acquired) return attempt;
     lost_ = false;
     // A plan changes nothing, so it does without the further requests.
     usual_echo_ = info.operation == "OperationTypePlan" ? Echo::Unclear : repeat_lock();
@@ -104,7 +105,7 @@ class HttpClient final : public Client {
   }
 
   // The protocol's only way to ask is to lock again, and to compare the answer with that just after the first lock.
-  Outcome<bool> holds_lock() override {
+  std::expected<bool, Failure> holds_lock() override {
     const std::lock_guard guard(mutex_);
     const bool can_tell = usual_echo_ == Echo::OwnId || usual_echo_ == Echo::Granted;
     if (lost_ || !can_tell || own_.id.empty() || Clock::now() < next_repeat_) return !lost_;
@@ -114,7 +115,7 @@ class HttpClient final : public Client {
     return !lost_;
   }
 
-  Outcome<std::optional<LockInfo>> holder() override { return std::optional<LockInfo>(); }
+  std::expected<std::optional<LockInfo>, Failure> holder() override { return std::optional<LockInfo>(); }
 
   Status unlock() override {
     const std::lock_guard guard(mutex_);
@@ -127,10 +128,10 @@ class HttpClient final : public Client {
     // Not every server compares the id, and only an attempt to lock shows the holder.
     LockInfo info{own_.id.empty() ? runtime::new_uuid() : own_.id, "force-unlock", "",
                   runtime::format_utc(std::chrono::system_clock::now())};
-    const Outcome<LockAttempt> probe = take(info);
-    if (probe.failure) return probe.failure;
-    if (probe.value.acquired) return release().value_or(Failure{Failure::Kind::Conflict, "the state is not locked"});
-    if (const std::string& other = probe.value.holder.id; !other.empty() && other != id)
+    const std::expected<LockAttempt, Failure> probe = take(info);
+    if (!probe) return probe.error();
+    if (probe->acquired) return release().value_or(Failure{Failure::Kind::Conflict, "the state is not locked"});
+    if (const std::string& other = probe->holder.id; !other.empty() && other != id)
       return Failure{Failure::Kind::Conflict, fmt::format("the lock has the id {}", other)};
     info.id = id;
     return send_unlock(info);
@@ -155,20 +156,20 @@ class HttpClient final : public Client {
     return fmt::format("{}{}ID={}", url, url.find('?') == std::string::npos ? '?' : '&', escape_component(own_.id));
   }
 
-  Outcome<WebResponse> send_info(const Endpoint& endpoint, const LockInfo& info) {
+  std::expected<WebResponse, Failure> send_info(const Endpoint& endpoint, const LockInfo& info) {
     const std::string body = runtime::format_lock_info(info, "");
     return connection_.send({endpoint.method, endpoint.url, {}, body});
   }
 
-  Outcome<LockAttempt> take(const LockInfo& info) {
+  std::expected<LockAttempt, Failure> take(const LockInfo& info) {
     own_ = info;
     uncertain_ = true;
-    const Outcome<WebResponse> answer = send_info(endpoints_.lock, info);
-    if (answer.failure) return *answer.failure;
-    if (!is_done(answer.value) && !is_lock_refusal(answer.value)) return answer.value.failure(action("lock"));
+    const std::expected<WebResponse, Failure> answer = send_info(endpoints_.lock, info);
+    if (!answer) return std::unexpected(answer.error());
+    if (!is_done(*answer) && !is_lock_refusal(*answer)) return std::unexpected(answer->failure(action("lock")));
     uncertain_ = false;
-    if (is_done(answer.value)) return LockAttempt{true, {}};
-    LockInfo other = runtime::parse_lock_info(answer.value.body);
+    if (is_done(*answer)) return LockAttempt{true, {}};
+    LockInfo other = runtime::parse_lock_info(answer->body);
     if (other.id == info.id) return LockAttempt{true, {}};
     own_ = {};
     return LockAttempt{false, std::move(other)};
@@ -176,13 +177,14 @@ class HttpClient final : public Client {
 
   Echo repeat_lock() {
     const Clock::time_point start = Clock::now();
-    const Outcome<WebResponse> answer = send_info(endpoints_.lock, own_);
+    const std::expected<WebResponse, Failure> answer = send_info(endpoints_.lock, own_);
     // For some servers a lock is much work, such as a push to Git.
     constexpr int kRestFactor = 5;
     next_repeat_ = Clock::now() + (Clock::now() - start) * kRestFactor;
-    if (!answer.failure && is_done(answer.value)) return Echo::Granted;
-    const std::string id = runtime::parse_lock_info(answer.value.body).id;
-    if (!is_lock_refusal(answer.value) || id.empty()) return Echo::Unclear;
+    if (!answer) return Echo::Unclear;
+    if (is_done(*answer)) return Echo::Granted;
+    const std::string id = runtime::parse_lock_info(answer->body).id;
+    if (!is_lock_refusal(*answer) || id.empty()) return Echo::Unclear;
     return id == own_.id ? Echo::OwnId : Echo::OtherId;
   }
 
@@ -191,8 +193,8 @@ class HttpClient final : public Client {
     const LockInfo info = own_;
     // After a lost reply the lock may be another run's, and not every server compares the id.
     if (uncertain_) {
-      const Outcome<LockAttempt> probe = take(info);
-      if (probe.failure || !probe.value.holder.id.empty()) return probe.failure;
+      const std::expected<LockAttempt, Failure> probe = take(info);
+      if (!probe || !probe->holder.id.empty()) return status_of(probe);
     }
     Status failure = send_unlock(info);
     if (failure && failure->kind == Failure::Kind::Conflict) failure.reset();
@@ -202,10 +204,10 @@ class HttpClient final : public Client {
   }
 
   Status send_unlock(const LockInfo& info) {
-    const Outcome<WebResponse> answer = send_info(endpoints_.unlock, info);
-    if (answer.failure || is_done(answer.value)) return answer.failure;
-    if (is_lock_refusal(answer.value)) return Failure{Failure::Kind::Conflict, "the lock has another id"};
-    return answer.value.failure(action("unlock"));
+    const std::expected<WebResponse, Failure> answer = send_info(endpoints_.unlock, info);
+    if (!answer || is_done(*answer)) return status_of(answer);
+    if (is_lock_refusal(*answer)) return Failure{Failure::Kind::Conflict, "the lock has another id"};
+    return answer->failure(action("unlock"));
   }
 
   Connection& connection_;

@@ -25,7 +25,7 @@ bool keeps_request(int status, const std::string& method) {
 Connection::Connection(const WebOptions& options, Headers credentials)
     : own_(options), foreign_(without_identity(options)), credentials_(std::move(credentials)) {}
 
-Outcome<WebResponse> Connection::send(WebRequest request) {
+std::expected<WebResponse, Failure> Connection::send(WebRequest request) {
   constexpr int kMostRedirects = 10;
   if (!request.body.empty()) {
     request.headers.emplace_back("Content-Type", "application/json");
@@ -37,14 +37,16 @@ Outcome<WebResponse> Connection::send(WebRequest request) {
     WebRequest hop = request;
     trusted = trusted && install::is_same_origin(hop.url, first);
     if (trusted) hop.headers.insert(hop.headers.end(), credentials_.begin(), credentials_.end());
-    Outcome<WebResponse> response = (trusted ? own_ : foreign_).send(hop);
-    const std::string location = response.value.header("location");
-    if (response.failure || location.empty() || !keeps_request(response.value.status, request.method)) return response;
+    std::expected<WebResponse, Failure> response = (trusted ? own_ : foreign_).send(hop);
+    if (!response) return response;
+    const std::string location = response->header("location");
+    if (location.empty() || !keeps_request(response->status, request.method)) return response;
     request.url = install::escape_url(install::resolve_url(hop.url, location));
     if (install::url_scheme(hop.url) == "https" && install::url_scheme(request.url) != "https")
-      return Failure{Failure::Kind::Permanent, "the server redirects from HTTPS to an address without TLS"};
+      return std::unexpected(
+          Failure{Failure::Kind::Permanent, "the server redirects from HTTPS to an address without TLS"});
   }
-  return Failure{Failure::Kind::Permanent, "the server redirects too often"};
+  return std::unexpected(Failure{Failure::Kind::Permanent, "the server redirects too often"});
 }
 
 }  // namespace pravo::remote::http

@@ -1,6 +1,7 @@
 // Requests to a state server, with its credentials and through its redirects.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,7 +19,7 @@ class Connection {
   // `credentials` are headers. Like the client certificate, they go only to the origin that a request names.
   Connection(const WebOptions& options, Headers credentials);
 
-  Outcome<WebResponse> send(WebRequest request);
+  std::expected<WebResponse, Failure> send(WebRequest request);
 
  private:
   Web own_;

@@ -84,25 +84,26 @@ bool parse_keywords(llvm::StringRef rest, Parameters& out) {
 
 }  // namespace
 
-Outcome<Parameters> written_parameters(std::string_view text) {
+std::expected<Parameters, Failure> written_parameters(std::string_view text) {
   Parameters parameters;
   llvm::StringRef rest = llvm::StringRef(text).trim();
   const bool is_url = rest.consume_front("postgres://") || rest.consume_front("postgresql://");
   const auto has_nul = [](const auto& entry) { return entry.second.find('\0') != std::string::npos; };
   if (!(is_url ? parse_url(rest, parameters) : parse_keywords(rest, parameters)) ||
       std::ranges::any_of(parameters, has_nul))
-    return Failure{Failure::Kind::Permanent,
-                   is_url ? "`conn_str` is not a valid URL; percent-encode special characters of a password"
-                          : "`conn_str` is neither a `postgres://` URL nor a list of `keyword=value`",
-                   "conn_str"};
+    return std::unexpected(
+        Failure{Failure::Kind::Permanent,
+                is_url ? "`conn_str` is not a valid URL; percent-encode special characters of a password"
+                       : "`conn_str` is neither a `postgres://` URL nor a list of `keyword=value`",
+                "conn_str"});
   std::erase_if(parameters, [](const auto& entry) { return entry.second.empty(); });
   return parameters;
 }
 
 std::string server_of_connection_string(std::string_view text) {
-  Outcome<Parameters> written = written_parameters(text);
-  if (written.failure) return {kAnyText};
-  Parameters& parameters = written.value;
+  std::expected<Parameters, Failure> written = written_parameters(text);
+  if (!written) return {kAnyText};
+  Parameters& parameters = *written;
   parameters["service"] += kAnyText;
   // Poolers choose the database by a suffix of the user, as in `postgres.project`, or by `options`.
   const llvm::StringRef user = parameters["user"];

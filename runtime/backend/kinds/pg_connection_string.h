@@ -2,6 +2,7 @@
 // its errors, and refuses the server settings that this driver passes on.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <string>
 #include <string_view>
@@ -14,7 +15,7 @@ namespace pravo::remote::pg {
 using Parameters = std::map<std::string, std::string>;
 
 // `text` is a URL or a list of `keyword=value`. A failure quotes nothing of it.
-Outcome<Parameters> written_parameters(std::string_view text);
+std::expected<Parameters, Failure> written_parameters(std::string_view text);
 
 // "host:port/database".
 std::string database_name(const Parameters& parameters);

@@ -84,10 +84,11 @@ class DirectoryStore final : public StateStore {
       return false;
     }
     if (!writer.finish_commit()) return report(writer.error(), diags);
-    if (FileError error; current->empty() && !ignore_new_state(directory_, error))
-      diags.emit({}, diag::StateNotIgnored, error.what);
-    if (FileError error; previous != nullptr && backup_ != "-" && !write_file_atomic(backup_, *previous, {}, error))
-      return report(error, diags);
+    if (current->empty())
+      if (const auto ignored = ignore_new_state(directory_); !ignored)
+        diags.emit({}, diag::StateNotIgnored, ignored.error().what);
+    if (previous != nullptr && backup_ != "-")
+      if (const auto saved = write_file_atomic(backup_, *previous); !saved) return report(saved.error(), diags);
     std::string document = whole_text([&](TextSink sink) { contents(sink); });
     // The same commit then removes the plain files, so a kill leaves one form or the other.
     if (looks_encrypted(document)) append_bundled_file(document, kEncryptedFile, std::exchange(document, {}));

@@ -1,6 +1,7 @@
 // Keeps the state directory of a specification out of Git, which the usual patterns for `*.tfstate` do not.
 #pragma once
 
+#include <expected>
 #include <string>
 
 #include "runtime/support/file_io.h"
@@ -8,6 +9,6 @@
 namespace pravo::runtime {
 
 // Only for a new state: a team may have chosen to commit an existing one, and would lose its new records.
-bool ignore_new_state(const std::string& directory, FileError& error);
+std::expected<void, FileError> ignore_new_state(const std::string& directory);
 
 }  // namespace pravo::runtime

@@ -21,24 +21,22 @@ class LocalStore : public StateStore {
   const std::string& write_name() const override { return paths_.write; }
 
   std::optional<Document> read(Diagnostics& diags) override {
-    FileError error;
     if (is_written_in_place()) finish_state_write(paths_.write);
-    std::optional<std::string> text = read_state_file(paths_.read, error);
-    if (error.code != 0) {
-      diags.emit({}, diag::StateUnreadable, error.what);
+    std::expected<std::string, FileError> text = read_state_file(paths_.read);
+    if (!text) {
+      diags.emit({}, diag::StateUnreadable, text.error().what);
       return std::nullopt;
     }
-    read_ = text && !text->empty() ? std::make_shared<const std::string>(std::move(*text)) : nullptr;
+    read_ = !text->empty() ? std::make_shared<const std::string>(std::move(*text)) : nullptr;
     written_digest_.clear();
     return read_;
   }
 
   bool write(Contents contents, const std::string* previous, Diagnostics& diags) override {
     if (!is_unchanged(diags)) return false;
-    FileError error;
-    if (save_backup(previous, error) && replace_file(contents, error)) return true;
-    diags.emit({}, diag::StateWriteFailed, error.what);
-    return false;
+    const auto written = save_backup(previous).and_then([&] { return replace_file(contents); });
+    if (!written) diags.emit({}, diag::StateWriteFailed, written.error().what);
+    return written.has_value();
   }
 
   std::optional<LocalFiles> local_files() const override {
@@ -60,44 +58,42 @@ class LocalStore : public StateStore {
   bool is_unchanged(Diagnostics& diags) const {
     // A pipe or a device keeps nothing that could have changed, and reading it may never end.
     if (is_special_file(paths_.write)) return true;
-    FileError error;
-    const std::string now = read_state_file(paths_.write, error).value_or("");
-    if (error.code != 0) {
-      diags.emit({}, diag::StateWriteFailed, error.what);
+    const std::expected<std::string, FileError> now = read_state_file(paths_.write);
+    if (!now) {
+      diags.emit({}, diag::StateWriteFailed, now.error().what);
       return false;
     }
     if (paths_.read != paths_.write) return true;
-    if (!written_digest_.empty() ? sha256_hex(now) == written_digest_ : read_ ? now == *read_ : now.empty())
+    if (!written_digest_.empty() ? sha256_hex(*now) == written_digest_ : read_ ? *now == *read_ : now->empty())
       return true;
     diags.emit({}, diag::StateReplaced, paths_.write);
     return false;
   }
 
-  bool save_backup(const std::string* previous, FileError& error) const {
-    if (paths_.backup == "-") return true;
+  std::expected<void, FileError> save_backup(const std::string* previous) const {
+    if (paths_.backup == "-") return {};
     // With -state-out, what is overwritten is not what was read.
-    std::string overwritten;
+    std::expected<std::string, FileError> overwritten;
     if (paths_.read != paths_.write) {
-      if (written_digest_.empty() && !is_special_file(paths_.write))
-        overwritten = read_state_file(paths_.write, error).value_or("");
-      previous = overwritten.empty() ? nullptr : &overwritten;
+      if (written_digest_.empty() && !is_special_file(paths_.write)) overwritten = read_state_file(paths_.write);
+      if (!overwritten) return std::unexpected(overwritten.error());
+      previous = overwritten->empty() ? nullptr : &*overwritten;
     }
-    if (previous == nullptr) return error.code == 0;
+    if (previous == nullptr) return {};
     WriteOptions options;
     // It outlives the removal of a secret from the state, so it does not keep the mode that Terraform gave it.
     options.prepare = [](int fd) { return ::fchmod(fd, S_IRUSR | S_IWUSR) == 0 || errno == EPERM; };
-    return write_file_atomic(paths_.backup, *previous, options, error);
+    return write_file_atomic(paths_.backup, *previous, options);
   }
 
-  bool replace_file(Contents contents, FileError& error) {
+  std::expected<void, FileError> replace_file(Contents contents) {
     create_parent_directories(paths_.write);
     std::string digest;
     const auto text = [&](TextSink file) { digest = contents(file); };
-    if (!(is_written_in_place() ? overwrite_state_file(paths_.write, whole_text(text), mode_of_new_files(), error)
-                                : stream_file_atomic(paths_.write, text, {}, error)))
-      return false;
-    written_digest_ = std::move(digest);
-    return true;
+    auto written = is_written_in_place() ? overwrite_state_file(paths_.write, whole_text(text), mode_of_new_files())
+                                         : stream_file_atomic(paths_.write, text);
+    if (written) written_digest_ = std::move(digest);
+    return written;
   }
 
   mode_t mode_of_new_files() const {

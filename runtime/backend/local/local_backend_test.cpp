@@ -18,10 +18,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-std::string slurp(const std::string& path) {
-  FileError error;
-  return read_file(path, error).value_or("(none)");
-}
+std::string slurp(const std::string& path) { return read_file(path).value_or("(none)"); }
 
 mode_t mode_of(const std::string& path) {
   struct stat info {};
@@ -223,11 +220,9 @@ TEST_CASE("a directory that takes no new file") {
     REQUIRE(::chown(dir.file("s").c_str(), kNobody, static_cast<gid_t>(-1)) == 0);
     REQUIRE(::seteuid(kNobody) == 0);
   }
-  FileError error;
-  CHECK(write_file_atomic(dir.file("s"), "new", {}, error));
+  CHECK(write_file_atomic(dir.file("s"), "new").has_value());
   CHECK(slurp(dir.file("s")) == "new");
-  CHECK_FALSE(write_file_atomic(dir.file("t"), "new", {}, error));
-  CHECK(error.code == EACCES);
+  CHECK(write_file_atomic(dir.file("t"), "new").error_or({}).code == EACCES);
   if (root) REQUIRE(::seteuid(0) == 0);
   ::chmod(dir.path.c_str(), 0700);
 }

@@ -43,10 +43,7 @@ std::string LocalLock::info_path() const {
   return fmt::format("{}/.{}.lock.info", directory_of(path_), base_name_of(path_));
 }
 
-LockInfo LocalLock::read_info() const {
-  FileError ignored;
-  return parse_lock_info(read_file(info_path(), ignored).value_or(""));
-}
+LockInfo LocalLock::read_info() const { return parse_lock_info(read_file(info_path()).value_or("")); }
 
 StateLock::Attempt LocalLock::try_acquire(const LockInfo& info) {
   PRAVOC_CHECK(!file_.valid());
@@ -66,9 +63,9 @@ StateLock::Attempt LocalLock::try_acquire(const LockInfo& info) {
   // The previous holder may have replaced the file meanwhile; then this lock guards nothing.
   if (locked && !is_file_at(file.get(), path_)) return attempt;
   attempt.other = read_info();
-  WriteOptions options;
-  options.durable = false;
-  if (!locked || !write_file_atomic(info_path(), format_lock_info(info, path_), options, attempt.error)) return attempt;
+  if (!locked) return attempt;
+  attempt.error = write_file_atomic(info_path(), format_lock_info(info, path_), {.durable = false}).error_or({});
+  if (attempt.error.code != 0) return attempt;
   file_ = std::move(file);
   created_ = created;
   attempt.acquired = true;

@@ -45,30 +45,25 @@ std::string format_manifest(const Manifest& manifest) {
   return out;
 }
 
-std::optional<Manifest> parse_manifest(std::string_view text, uint64_t& version, std::string& why) {
+std::expected<Manifest, std::string> parse_manifest(std::string_view text, uint64_t& version) {
   std::string_view rest = trim(without_byte_order_mark(text));
   const std::string_view header = take_manifest_line(rest);
   version = kManifestVersion;
   const char* const end = header.data() + header.size();
   if (!header.starts_with(kManifestHeader) ||
-      std::from_chars(header.data() + kManifestHeader.size(), end, version).ptr != end || version > kManifestVersion) {
-    why = "it does not start with the format version" + encoding_note(without_byte_order_mark(text));
-    return std::nullopt;
-  }
+      std::from_chars(header.data() + kManifestHeader.size(), end, version).ptr != end || version > kManifestVersion)
+    return std::unexpected("it does not start with the format version" + encoding_note(without_byte_order_mark(text)));
   Manifest manifest;
   for (size_t number = 2; !rest.empty(); ++number) {
     const std::string_view line = take_manifest_line(rest);
     if (line.empty()) continue;
-    if (line.find(' ') != kManifestDigestDigits || !is_state_file_name(line.substr(kManifestDigestDigits + 1))) {
-      why = fmt::format("line {} is not a digest and the name of a file of the state", number);
-      return std::nullopt;
-    }
+    if (line.find(' ') != kManifestDigestDigits || !is_state_file_name(line.substr(kManifestDigestDigits + 1)))
+      return std::unexpected(fmt::format("line {} is not a digest and the name of a file of the state", number));
     manifest.push_back(
         {std::string(line.substr(kManifestDigestDigits + 1)), std::string(line.substr(0, kManifestDigestDigits))});
   }
   if (!manifest.empty()) return manifest;
-  why = "it lists no files";
-  return std::nullopt;
+  return std::unexpected("it lists no files");
 }
 
 }  // namespace pravo::runtime

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,7 +26,7 @@ using Manifest = std::vector<ManifestEntry>;
 std::string state_file_digest(std::string_view text);
 
 std::string format_manifest(const Manifest& manifest);
-// Nothing, with the reason, if it is malformed or `version` is above kManifestVersion.
-std::optional<Manifest> parse_manifest(std::string_view text, uint64_t& version, std::string& why);
+// Fails if it is malformed or `version` is above kManifestVersion.
+std::expected<Manifest, std::string> parse_manifest(std::string_view text, uint64_t& version);
 
 }  // namespace pravo::runtime

@@ -37,13 +37,12 @@ class StateDirectoryReader {
       text = committed_[kManifestFile];
     }
     uint64_t version = 0;
-    std::string why;
-    std::optional<Manifest> manifest = parse_manifest(text, version, why);
+    std::expected<Manifest, std::string> manifest = parse_manifest(text, version);
     if (version > kManifestVersion)
       problems_.emit({}, diag::StateVersion, directory_, version, kManifestVersion);
     else if (!manifest)
-      refuse(is_committing_ ? kCommitFile : kManifestFile, why);
-    return manifest;
+      refuse(is_committing_ ? kCommitFile : kManifestFile, manifest.error());
+    return manifest ? std::optional(std::move(*manifest)) : std::nullopt;
   }
 
   std::optional<DirectoryContents> read_contents() {
@@ -72,9 +71,9 @@ class StateDirectoryReader {
   }
 
   bool read_part(std::string_view name, std::string& text) {
-    FileError error;
-    std::optional<std::string> contents = read_file(path_of(name), error);
-    if (error.code != 0 && !problems_.has_errors()) problems_.emit({}, diag::StateUnreadable, error.what);
+    std::expected<std::string, FileError> contents = read_file(path_of(name));
+    if (!contents && !contents.error().is_missing() && !problems_.has_errors())
+      problems_.emit({}, diag::StateUnreadable, contents.error().what);
     if (contents) text = std::move(*contents);
     return contents.has_value();
   }
@@ -90,7 +89,7 @@ class StateDirectoryReader {
       return true;
     }
     std::string why = "it was edited or damaged, so it does not match the manifest";
-    if (entry.name.ends_with(".cue")) cue_file_to_json(text, why);
+    if (entry.name.ends_with(".cue")) why = cue_file_to_json(text).error_or(why);
     return refuse(entry.name, why);
   }
 

@@ -86,12 +86,12 @@ bool StateDirectoryWriter::remove_file(std::string_view name) {
 
 // Only files that the old manifest lists are ours to remove.
 bool StateDirectoryWriter::remove_unlisted_files(std::string_view manifest_text) {
-  const std::optional<std::string> old_text = read_file(path_of(kManifestFile), error_);
-  if (!old_text) return error_.code == 0;
+  const auto old_text = read_file_or_empty(path_of(kManifestFile));
+  error_ = old_text.error_or({});
+  if (!old_text) return false;
   uint64_t version = 0;
-  std::string ignored;
-  const std::optional<Manifest> before = parse_manifest(*old_text, version, ignored);
-  const std::optional<Manifest> after = parse_manifest(manifest_text, version, ignored);
+  const auto before = parse_manifest(*old_text, version);
+  const auto after = parse_manifest(manifest_text, version);
   if (!before || !after) return true;
   std::unordered_set<std::string_view> listed;
   for (const ManifestEntry& entry : *after) listed.insert(entry.name);
@@ -123,8 +123,10 @@ bool StateDirectoryWriter::copy_to_places(std::string_view commit) {
 
 bool StateDirectoryWriter::finish_commit() {
   if (!handle_.valid() || !remove_file(kUnfinishedFile)) return false;
-  const std::optional<std::string> commit = read_file(path_of(kCommitFile), error_);
-  return commit ? copy_to_places(*commit) : error_.code == 0;
+  const auto commit = read_file(path_of(kCommitFile));
+  if (commit) return copy_to_places(*commit);
+  if (!commit.error().is_missing()) error_ = commit.error();
+  return commit.error().is_missing();
 }
 
 // Files are compared byte for byte: the journal knows a state by the digest of the document that was written.

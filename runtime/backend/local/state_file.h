@@ -2,7 +2,7 @@
 // (docs/decisions/state-in-place.md).
 #pragma once
 
-#include <optional>
+#include <expected>
 #include <string>
 #include <string_view>
 
@@ -13,11 +13,12 @@ namespace pravo::runtime {
 // The file that holds the new contents of the state at `path` during a write.
 std::string state_copy_path(const std::string& path);
 
-// As read_file(), but never returns half of a write: it takes the copy while the state is marked as being written.
-std::optional<std::string> read_state_file(const std::string& path, FileError& error);
+// As read_file_or_empty(), but never returns half of a write: it takes the copy while the state is marked as being
+// written.
+std::expected<std::string, FileError> read_state_file(const std::string& path);
 
 // For the holder of the lock. `mode` is that of the copy.
-bool overwrite_state_file(const std::string& path, std::string contents, mode_t mode, FileError& error);
+std::expected<void, FileError> overwrite_state_file(const std::string& path, std::string contents, mode_t mode);
 
 // For the holder of the lock. Completes the write of a killed run, so that Terraform can read the state too.
 void finish_state_write(const std::string& path);

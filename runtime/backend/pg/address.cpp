@@ -69,11 +69,11 @@ void add_defaults(Parameters& parameters, const Environment& environment) {
 
 }  // namespace
 
-Outcome<Parameters> parse_connection_string(std::string_view text, const Environment& environment) {
-  Outcome<Parameters> parameters = written_parameters(text);
-  if (parameters.failure) return parameters;
-  add_defaults(parameters.value, environment);
-  choose_authorities(parameters.value, environment);
+std::expected<Parameters, Failure> parse_connection_string(std::string_view text, const Environment& environment) {
+  std::expected<Parameters, Failure> parameters = written_parameters(text);
+  if (!parameters) return parameters;
+  add_defaults(*parameters, environment);
+  choose_authorities(*parameters, environment);
   return parameters;
 }
 

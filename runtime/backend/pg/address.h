@@ -1,6 +1,7 @@
 // The parameters of a connection: those of its string, and the defaults of the environment.
 #pragma once
 
+#include <expected>
 #include <string_view>
 
 #include "ir/base/environment.h"
@@ -9,6 +10,6 @@
 namespace pravo::remote::pg {
 
 // written_parameters(), with the defaults.
-Outcome<Parameters> parse_connection_string(std::string_view text, const Environment& environment);
+std::expected<Parameters, Failure> parse_connection_string(std::string_view text, const Environment& environment);
 
 }  // namespace pravo::remote::pg

@@ -84,7 +84,7 @@ Reply AdvisoryLock::settle(Reply reply) {
   return reply;
 }
 
-Outcome<LockAttempt> AdvisoryLock::take(std::vector<Statement> queries, std::vector<Reply>& replies) {
+std::expected<LockAttempt, Failure> AdvisoryLock::take(std::vector<Statement> queries, std::vector<Reply>& replies) {
   may_be_held_ = true;
   session_ = 0;
   queries.insert(queries.begin(), attempt());
@@ -94,7 +94,7 @@ Outcome<LockAttempt> AdvisoryLock::take(std::vector<Statement> queries, std::vec
   const Reply reply = settle(all.front());
   if (reply.failure) {
     connection_.close();  // it may hold some of the keys
-    return *reply.failure;
+    return std::unexpected(*reply.failure);
   }
   if (reply.first() == "row" || reply.first() == "no row") {
     session_ = connection_.session();
@@ -102,10 +102,10 @@ Outcome<LockAttempt> AdvisoryLock::take(std::vector<Statement> queries, std::vec
   }
   if (const Reply freed = connection_.run({kUnlockAll}); freed.failure) {
     connection_.close();
-    return *freed.failure;
+    return std::unexpected(*freed.failure);
   }
   may_be_held_ = false;
-  return LockAttempt{false, holder().value.value_or(LockInfo())};
+  return LockAttempt{false, holder().value_or(std::nullopt).value_or(LockInfo())};
 }
 
 Status AdvisoryLock::release() {
@@ -117,7 +117,7 @@ Status AdvisoryLock::release() {
   return reply.failure;
 }
 
-Outcome<std::optional<LockInfo>> AdvisoryLock::holder() {
+std::expected<std::optional<LockInfo>, Failure> AdvisoryLock::holder() {
   // Of another role's session, only the name of the role and of the program are visible.
   const Reply reply = tables_.read(connection_, {fmt::format(R"(
       SELECT format('%s (%sprocess %s of the server)', concat_ws('@', usename, host(client_addr)),
@@ -128,7 +128,7 @@ Outcome<std::optional<LockInfo>> AdvisoryLock::holder() {
       ORDER BY key DESC LIMIT 1)",
                                                              kLocksOfOthers, tables_.states()),
                                                  {workspace_, workspace_key_, opentofu_key_}});
-  if (reply.failure) return *reply.failure;
+  if (reply.failure) return std::unexpected(*reply.failure);
   if (reply.rows.empty()) return std::optional<LockInfo>();
   return std::optional(LockInfo{"", "", reply.rows[0].at(0), reply.rows[0].at(1)});
 }

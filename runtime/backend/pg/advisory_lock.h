@@ -5,6 +5,7 @@
 // shared mode, and a key of the workspace's own, so that its runs on different states do not exclude each other.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <vector>
 
@@ -24,9 +25,9 @@ class AdvisoryLock {
   bool may_be_held() const { return may_be_held_; }
 
   // `queries` run under the lock in the same round trip. `replies` gets their results, or stays empty.
-  Outcome<LockAttempt> take(std::vector<Statement> queries, std::vector<Reply>& replies);
+  std::expected<LockAttempt, Failure> take(std::vector<Statement> queries, std::vector<Reply>& replies);
   Status release();
-  Outcome<std::optional<LockInfo>> holder();
+  std::expected<std::optional<LockInfo>, Failure> holder();
 
  private:
   Statement attempt() const;

@@ -16,9 +16,10 @@ class PgBackend final : public Backend {
  public:
   PgBackend(Parameters parameters, Tables tables) : parameters_(std::move(parameters)), tables_(std::move(tables)) {}
 
-  Outcome<std::vector<std::string>> workspaces() override {
+  std::expected<std::vector<std::string>, Failure> workspaces() override {
     Reply reply = tables_.read(*borrow(), {"SELECT name::text FROM " + tables_.states() + " WHERE name IS NOT NULL"});
-    if (const Status failure = reply.failure_to(fmt::format("list the workspaces of `{}`", name()))) return *failure;
+    if (const Status failure = reply.failure_to(fmt::format("list the workspaces of `{}`", name())))
+      return std::unexpected(*failure);
     std::vector<std::string> names;
     names.reserve(reply.rows.size());
     for (std::vector<std::string>& row : reply.rows) names.push_back(std::move(row.front()));
@@ -53,10 +54,10 @@ class PgBackend final : public Backend {
 
 }  // namespace
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
-  Outcome<Parameters> parameters =
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings) {
+  std::expected<Parameters, Failure> parameters =
       parse_connection_string(settings.text("conn_str", {"PG_CONN_STR"}), settings.environment());
-  if (parameters.failure) return *parameters.failure;
+  if (!parameters) return std::unexpected(parameters.error());
   Status failure;
   const auto identifier = [&](const char* name, std::string_view variable, const char* otherwise) {
     const std::string text = settings.text(name, {variable});
@@ -72,8 +73,8 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
                 !settings.flag("skip_index_creation", {"PG_SKIP_INDEX_CREATION"})};
   if (tables.table == kJournalTable)
     failure = Failure{Failure::Kind::Permanent, "`table_name` names the table of the journal", "table_name"};
-  if (failure) return *failure;
-  return std::shared_ptr<Backend>(std::make_shared<PgBackend>(std::move(parameters.value), std::move(tables)));
+  if (failure) return std::unexpected(*failure);
+  return std::shared_ptr<Backend>(std::make_shared<PgBackend>(std::move(*parameters), std::move(tables)));
 }
 
 }  // namespace pravo::remote::pg

@@ -1,10 +1,12 @@
 // The `pg` backend (docs/reference/backends/pg.md).
 #pragma once
 
+#include <expected>
+
 #include "runtime/backend/remote/client.h"
 
 namespace pravo::remote::pg {
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings);
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings);
 
 }  // namespace pravo::remote::pg

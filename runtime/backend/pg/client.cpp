@@ -39,23 +39,23 @@ class JournalTable final : public SideStore {
  public:
   explicit JournalTable(Workspace& workspace) : workspace_(workspace), tables_(workspace.tables) {}
 
-  Outcome<std::vector<std::string>> list() override {
+  std::expected<std::vector<std::string>, Failure> list() override {
     const std::lock_guard guard(workspace_.mutex);
     std::optional<Reply> early = std::exchange(workspace_.early_journal, std::nullopt);
     Reply reply = early ? std::move(*early) : workspace_.connection->run(workspace_.journal_query());
-    if (const Status failure = check(reply, "list the journal of")) return *failure;
+    if (const Status failure = check(reply, "list the journal of")) return std::unexpected(*failure);
     std::vector<std::string> names;
     names.reserve(reply.rows.size());
     for (std::vector<std::string>& row : reply.rows) names.push_back(std::move(row.front()));
     return names;
   }
 
-  Outcome<std::optional<std::string>> get(const std::string& name) override {
+  std::expected<std::optional<std::string>, Failure> get(const std::string& name) override {
     const std::lock_guard guard(workspace_.mutex);
     Reply reply = workspace_.connection->run(
         {fmt::format("SELECT data FROM {} WHERE state_table = $1 AND workspace = $2 AND name = $3", tables_.journal()),
          {tables_.table, workspace_.name, name}});
-    if (const Status failure = check(reply, "read the journal of")) return *failure;
+    if (const Status failure = check(reply, "read the journal of")) return std::unexpected(*failure);
     return reply.rows.empty() ? std::nullopt : std::optional(std::move(reply.rows.front().front()));
   }
 
@@ -119,15 +119,15 @@ class PgClient final : public Client {
   std::string name() const override { return workspace_.state_name; }
   SideStore* side_store() override { return &journal_; }
 
-  Outcome<Stored> get() override {
+  std::expected<Stored, Failure> get() override {
     const std::lock_guard guard(workspace_.mutex);
     std::optional<Reply> early = std::exchange(workspace_.early_state, std::nullopt);
     Reply reply = early && !early->failure ? std::move(*early) : tables_.read(connection_, workspace_.state_query());
-    if (const Status failure = reply.failure_to(workspace_.action("read"))) return *failure;
+    if (const Status failure = reply.failure_to(workspace_.action("read"))) return std::unexpected(*failure);
     return reply.rows.empty() ? Stored() : Stored{std::move(reply.rows.front().front()), {}};
   }
 
-  Outcome<std::string> put(std::string_view data, const Stored& base) override {
+  std::expected<std::string, Failure> put(std::string_view data, const Stored& base) override {
     const std::string digest = runtime::sha256_hex(base.data.value_or(""));
     Statement write{
         fmt::format("INSERT INTO {} (name, data) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING RETURNING name",
@@ -139,14 +139,15 @@ class PgClient final : public Client {
                            tables_.states()),
                {workspace_.name, data, digest}};
     const std::lock_guard guard(workspace_.mutex);
-    if (const Status failure = prepare_change("write")) return *failure;
+    if (const Status failure = prepare_change("write")) return std::unexpected(*failure);
     Reply reply = connection_.run(write);
     if (reply.lacks_table() && !base.data) {
       reply = tables_.create_states(connection_);
       if (!reply.failure) reply = connection_.run(write);
     }
-    if (const Status failure = reply.failure_to(workspace_.action("write"))) return *failure;
-    if (reply.rows.empty()) return Failure{Failure::Kind::Conflict, fmt::format("`{}` has changed", name())};
+    if (const Status failure = reply.failure_to(workspace_.action("write"))) return std::unexpected(*failure);
+    if (reply.rows.empty())
+      return std::unexpected(Failure{Failure::Kind::Conflict, fmt::format("`{}` has changed", name())});
     return std::string();
   }
 
@@ -160,16 +161,16 @@ class PgClient final : public Client {
 
   bool has_lock() const override { return true; }
 
-  Outcome<LockAttempt> lock(const LockInfo& /*info*/) override {
+  std::expected<LockAttempt, Failure> lock(const LockInfo& /*info*/) override {
     const std::lock_guard guard(workspace_.mutex);
     // A read follows the first lock. Who waits for the lock should not download the state with each attempt.
     std::vector<Statement> queries;
     if (!std::exchange(tried_lock_, true)) queries = {workspace_.state_query(), workspace_.journal_query()};
     std::vector<Reply> replies;
-    Outcome<LockAttempt> attempt = lock_.take(std::move(queries), replies);
+    std::expected<LockAttempt, Failure> attempt = lock_.take(std::move(queries), replies);
     workspace_.forget_early_replies();
-    if (attempt.failure) return explained(*attempt.failure, "lock");
-    if (attempt.value.acquired) locked_session_ = connection_.session();
+    if (!attempt) return std::unexpected(explained(attempt.error(), "lock"));
+    if (attempt->acquired) locked_session_ = connection_.session();
     if (!replies.empty()) {
       workspace_.early_state = std::move(replies.front());
       workspace_.early_journal = std::move(replies.back());
@@ -179,7 +180,7 @@ class PgClient final : public Client {
 
   bool describes_holder() const override { return false; }
 
-  Outcome<bool> holds_lock() override {
+  std::expected<bool, Failure> holds_lock() override {
     const std::lock_guard guard(workspace_.mutex);
     if (locked_session_ != 0 && locked_session_ == connection_.session()) connection_.run({"SELECT"});
     return lock_.is_held() && locked_session_ == connection_.session();
@@ -193,18 +194,18 @@ class PgClient final : public Client {
     return failure ? Status(explained(*failure, "unlock")) : std::nullopt;
   }
 
-  Outcome<std::optional<LockInfo>> holder() override {
+  std::expected<std::optional<LockInfo>, Failure> holder() override {
     const std::lock_guard guard(workspace_.mutex);
     return lock_.holder();
   }
 
   Status force_unlock(const std::string& /*id*/) override {
-    const Outcome<std::optional<LockInfo>> found = holder();
-    if (found.failure) return found.failure;
-    if (!found.value) return Failure{Failure::Kind::Conflict, "the state is not locked"};
+    const std::expected<std::optional<LockInfo>, Failure> found = holder();
+    if (!found) return found.error();
+    if (!*found) return Failure{Failure::Kind::Conflict, "the state is not locked"};
     return Failure{
         Failure::Kind::Conflict,
-        fmt::format("the lock ends with the session of {}, which `pg_terminate_backend` can end", found.value->who)};
+        fmt::format("the lock ends with the session of {}, which `pg_terminate_backend` can end", (*found)->who)};
   }
 
  private:
@@ -218,9 +219,9 @@ class PgClient final : public Client {
     workspace_.forget_early_replies();
     if (locked_session_ == 0 || lock_.is_held()) return std::nullopt;
     std::vector<Reply> none;
-    const Outcome<LockAttempt> again = lock_.take({}, none);
-    if (again.failure) return explained(*again.failure, verb);
-    if (again.value.acquired) return std::nullopt;
+    const std::expected<LockAttempt, Failure> again = lock_.take({}, none);
+    if (!again) return explained(again.error(), verb);
+    if (again->acquired) return std::nullopt;
     return explained({Failure::Kind::Conflict, "the lock was lost, and another run holds it"}, verb);
   }
 

@@ -2,6 +2,7 @@
 // on the lock and the journal. Methods may be called from several threads at once.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <optional>
 #include <string>
@@ -36,10 +37,10 @@ class Client {
   // For messages: "s3://bucket/key". It differs between states and holds no credential.
   virtual std::string name() const = 0;
 
-  virtual Outcome<Stored> get() = 0;
+  virtual std::expected<Stored, Failure> get() = 0;
   // Replaces the state on condition that it is still `base`, which get() or an earlier put() gave; otherwise a
   // Conflict. Returns the new version.
-  virtual Outcome<std::string> put(std::string_view data, const Stored& base) = 0;
+  virtual std::expected<std::string, Failure> put(std::string_view data, const Stored& base) = 0;
   // What has to follow a successful put(), such as the digest in DynamoDB.
   virtual Status finish_put(std::string_view /*data*/) { return std::nullopt; }
   virtual Status remove() = 0;
@@ -47,13 +48,13 @@ class Client {
   // False if the settings provide no lock; then the methods below are not called.
   virtual bool has_lock() const = 0;
   // After a transient failure it is called again with the same `info`, and must then recognise its own lock.
-  virtual Outcome<LockAttempt> lock(const LockInfo& info) = 0;
+  virtual std::expected<LockAttempt, Failure> lock(const LockInfo& info) = 0;
   // Whether the lock that this client took is still its own. True if the store cannot tell.
-  virtual Outcome<bool> holds_lock() = 0;
+  virtual std::expected<bool, Failure> holds_lock() = 0;
   // Releases the lock only if it is this client's, also one that lock() may have taken before a failure.
   virtual Status unlock() = 0;
   // Nothing if it is free, or if the store cannot tell.
-  virtual Outcome<std::optional<LockInfo>> holder() = 0;
+  virtual std::expected<std::optional<LockInfo>, Failure> holder() = 0;
   // A Conflict, which says why, if the state is not locked or the lock has another id.
   virtual Status force_unlock(const std::string& id) = 0;
 
@@ -63,7 +64,9 @@ class Client {
   virtual bool describes_holder() const { return true; }
   // As lock(), but a lasting lock with the lease of `former` is replaced, on condition that it is still that one. With
   // equal ids it is this client's own.
-  virtual Outcome<LockAttempt> lock_over(const LockInfo& /*former*/, const LockInfo& info) { return lock(info); }
+  virtual std::expected<LockAttempt, Failure> lock_over(const LockInfo& /*former*/, const LockInfo& info) {
+    return lock(info);
+  }
 
   // The id of a lock that stays after a run could not store its state. Empty if it is released even then.
   virtual std::string id_of_kept_lock() const { return {}; }
@@ -81,7 +84,7 @@ class Backend {
   bool has_workspaces() const { return only_workspace().empty(); }
   virtual bool has_default() const { return true; }
   // Those with a state, in any order. `default` may be left out.
-  virtual Outcome<std::vector<std::string>> workspaces() = 0;
+  virtual std::expected<std::vector<std::string>, Failure> workspaces() = 0;
   // Makes no request. The backend outlives the client.
   virtual std::unique_ptr<Client> open(const std::string& workspace) = 0;
   virtual RetryPolicy retry_policy() const { return {}; }

@@ -72,7 +72,7 @@ JournalDirectory::JournalDirectory(Client& state, const std::string& data_direct
   }
 }
 
-bool JournalDirectory::create(runtime::FileError& error) const {
+std::expected<void, runtime::FileError> JournalDirectory::create() const {
   std::error_code failure;
   if (is_spare()) {
     std::filesystem::create_directories(std::filesystem::path(spare_).parent_path(), failure);
@@ -80,9 +80,9 @@ bool JournalDirectory::create(runtime::FileError& error) const {
     if (is_open_to_others(spare_)) failure = std::make_error_code(std::errc::permission_denied);
   }
   if (!failure) std::filesystem::create_directories(path_, failure);
-  if (failure)
-    error = {failure.value(), fmt::format("cannot create `{}`: {}", path_, runtime::error_text(failure.value()))};
-  return !failure;
+  if (!failure) return {};
+  return std::unexpected(runtime::FileError{
+      failure.value(), fmt::format("cannot create `{}`: {}", path_, runtime::error_text(failure.value()))});
 }
 
 }  // namespace pravo::remote

@@ -1,6 +1,7 @@
 // Chooses the directory for this machine's journals of a remote state. The checkout may be read-only.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <vector>
 
@@ -20,7 +21,7 @@ class JournalDirectory {
 
   const std::string& path() const { return path_; }
   bool is_spare() const { return !spare_.empty(); }
-  bool create(runtime::FileError& error) const;
+  std::expected<void, runtime::FileError> create() const;
 
  private:
   std::string path_;

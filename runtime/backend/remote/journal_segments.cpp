@@ -46,16 +46,16 @@ std::optional<LeaseName> lease_of_run(std::string_view run) {
   return LeaseName::parse(llvm::StringRef(run).split('-').second.split('-').second);
 }
 
-Outcome<std::string> download_journal(SideStore& store, const RetryPolicy& retries,
-                                      const std::vector<std::string>& names) {
+std::expected<std::string, Failure> download_journal(SideStore& store, const RetryPolicy& retries,
+                                                     const std::vector<std::string>& names) {
   constexpr size_t kAtOnce = 8;
-  std::vector<Outcome<std::optional<std::string>>> segments(names.size(), std::optional<std::string>());
+  std::vector<std::expected<std::optional<std::string>, Failure>> segments(names.size(), std::optional<std::string>());
   install::run_parallel(names.size(), kAtOnce,
                         [&](size_t i) { segments[i] = with_retries(retries, [&] { return store.get(names[i]); }); });
   std::string text;
   for (const auto& segment : segments) {
-    if (segment.failure) return *segment.failure;
-    if (segment.value) text.append(*segment.value, text.empty() ? 0 : segment.value->find('\n') + 1);
+    if (!segment) return std::unexpected(segment.error());
+    if (*segment) text.append(**segment, text.empty() ? 0 : (*segment)->find('\n') + 1);
   }
   return text;
 }
@@ -70,8 +70,8 @@ std::string MirrorRefusal::get() const {
   return why_;
 }
 
-bool SegmentMirror::upload(std::string_view records, uint64_t position, runtime::FileError& error) {
-  if (!is_working()) return true;
+std::expected<void, runtime::FileError> SegmentMirror::upload(std::string_view records, uint64_t position) {
+  if (!is_working()) return {};
   const bool first = !begun_.exchange(true);
   const uint64_t number = run_.segments.empty() ? 1 : segment_number(run_.segments.back()) + 1;
   const std::string name = fmt::format("{}{}-{:0{}}", kSegmentPrefix, run_.id, number, kSegmentDigits);
@@ -82,18 +82,17 @@ bool SegmentMirror::upload(std::string_view records, uint64_t position, runtime:
     failure = with_retries(retries_, [&] { return store_.put(name, run_.header + std::string(records)); });
   }
   if (!failure) {
-    runtime::FileError ignored;  // without it a later recovery only repeats more
-    runtime::write_file_atomic(run_.progress_file, std::to_string(position), {.durable = false}, ignored);
-    return true;
+    // Without this file, a later recovery only repeats more.
+    std::ignore = runtime::write_file_atomic(run_.progress_file, std::to_string(position), {.durable = false});
+    return {};
   }
   if (first && failure->kind != Failure::Kind::Transient) {
     run_.segments.clear();
     refusal_.set(failure->what);
     run_.on_refusal();
-    return true;
+    return {};
   }
-  error = {EIO, failure->what};
-  return false;
+  return std::unexpected(runtime::FileError{EIO, failure->what});
 }
 
 void SegmentMirror::remove() {

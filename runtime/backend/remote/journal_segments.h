@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <expected>
 #include <map>
 #include <mutex>
 #include <string>
@@ -22,8 +23,8 @@ std::string new_run_id(std::string begun, const LeaseName* lease);
 std::optional<LeaseName> lease_of_run(std::string_view run);
 
 // The text of the journal. Segments that were removed meanwhile are left out.
-Outcome<std::string> download_journal(SideStore& store, const RetryPolicy& retries,
-                                      const std::vector<std::string>& names);
+std::expected<std::string, Failure> download_journal(SideStore& store, const RetryPolicy& retries,
+                                                     const std::vector<std::string>& names);
 
 // Why a run could not keep its journal remotely. Several threads use it.
 class MirrorRefusal {
@@ -49,7 +50,7 @@ class SegmentMirror final : public runtime::JournalMirror {
   SegmentMirror(SideStore& store, const RetryPolicy& retries, MirrorRefusal& refusal, Run run)
       : store_(store), retries_(retries), refusal_(refusal), run_(std::move(run)), begun_(!run_.segments.empty()) {}
 
-  bool upload(std::string_view records, uint64_t position, runtime::FileError& error) override;
+  std::expected<void, runtime::FileError> upload(std::string_view records, uint64_t position) override;
   bool has_begun() const override { return begun_; }
   bool is_working() const override { return refusal_.get().empty(); }
   void remove() override;

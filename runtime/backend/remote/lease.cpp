@@ -21,15 +21,15 @@ struct LeaseObjects {
   std::string text;  // of the lease; empty before its first renewal
 };
 
-Outcome<LeaseObjects> read_lease_objects(SideStore& store, const LeaseName& lease) {
+std::expected<LeaseObjects, Failure> read_lease_objects(SideStore& store, const LeaseName& lease) {
   // S3 denies the read of a missing object to some roles, so the list comes first.
-  Outcome<std::vector<std::string>> names = store.list();
-  if (names.failure) return *names.failure;
-  std::erase_if(names.value, [&](const std::string& name) { return !name.contains(lease.id); });
-  if (!std::ranges::contains(names.value, lease.object())) return LeaseObjects{std::move(names.value), ""};
-  const Outcome<std::optional<std::string>> text = store.get(lease.object());
-  if (text.failure) return *text.failure;
-  return LeaseObjects{std::move(names.value), text.value.value_or("")};
+  std::expected<std::vector<std::string>, Failure> names = store.list();
+  if (!names) return std::unexpected(names.error());
+  std::erase_if(*names, [&](const std::string& name) { return !name.contains(lease.id); });
+  if (!std::ranges::contains(*names, lease.object())) return LeaseObjects{std::move(*names), ""};
+  const std::expected<std::optional<std::string>, Failure> text = store.get(lease.object());
+  if (!text) return std::unexpected(text.error());
+  return LeaseObjects{std::move(*names), text->value_or("")};
 }
 
 }  // namespace
@@ -113,11 +113,11 @@ void Lease::stop() {
 
 // A successor marks the lease as ended, and later removes it together with the journal.
 Status Lease::look_for_successor() {
-  const Outcome<LeaseObjects> found = read_lease_objects(store_, name_);
-  if (found.failure) return found.failure;
+  const std::expected<LeaseObjects, Failure> found = read_lease_objects(store_, name_);
+  if (!found) return found.error();
   const std::lock_guard guard(mutex_);
-  is_lost_ |= found.value.text == kEndedLease ||
-              std::ranges::all_of(found.value.names, [&](const std::string& name) { return name == name_.object(); });
+  is_lost_ |= found->text == kEndedLease ||
+              std::ranges::all_of(found->names, [&](const std::string& name) { return name == name_.object(); });
   return std::nullopt;
 }
 
@@ -156,13 +156,13 @@ void Lease::renew_regularly() {
 LeaseWatch::Verdict LeaseWatch::poll(SideStore& store) {
   const std::optional<Clock::time_point> previous = std::exchange(last_look_, std::nullopt);
   const Clock::time_point start = Clock::now();
-  Outcome<LeaseObjects> found = read_lease_objects(store, name_);
-  if (found.failure) return found.failure->kind == Failure::Kind::Transient ? Verdict::Silent : Verdict::Unreadable;
-  is_marked_ = found.value.text == kEndedLease;
+  std::expected<LeaseObjects, Failure> found = read_lease_objects(store, name_);
+  if (!found) return found.error().kind == Failure::Kind::Transient ? Verdict::Silent : Verdict::Unreadable;
+  is_marked_ = found->text == kEndedLease;
   if (is_marked_) return Verdict::Ended;
-  if (!found.value.text.empty()) run_ = runtime::parse_lock_info(found.value.text);
-  std::vector<std::string> signs = std::move(found.value.names);
-  signs.push_back(std::move(found.value.text));
+  if (!found->text.empty()) run_ = runtime::parse_lock_info(found->text);
+  std::vector<std::string> signs = std::move(found->names);
+  signs.push_back(std::move(found->text));
   std::ranges::sort(signs);
   const Clock::time_point end = last_look_.emplace(Clock::now());
   // A longer gap between two answers may be an outage, in which the holder could not renew its lease either.

@@ -32,20 +32,22 @@ void RemoteJournals::refresh() {
   listed_ = true;
   SideStore* store = lock_.client().side_store();
   if (store == nullptr) return;
-  Outcome<std::vector<std::string>> names = with_retries(lock_.retries(), [&] { return store->list(); });
-  list_failure_ = names.failure;
-  if (names.failure && names.failure->kind != Failure::Kind::Transient) refusal_.set(names.failure->what);
-  has_unconfirmed_ = std::ranges::count(names.value, kUnconfirmedObject) > 0;
-  leases_ = names.value;
+  auto listing = with_retries(lock_.retries(), [&] { return store->list(); });
+  list_failure_ = status_of(listing);
+  if (!listing && listing.error().kind != Failure::Kind::Transient) refusal_.set(listing.error().what);
+  std::vector<std::string> names = std::move(listing).value_or({});
+  has_unconfirmed_ = std::ranges::contains(names, kUnconfirmedObject);
+  leases_ = names;
   std::erase_if(leases_, [](const std::string& name) { return !name.starts_with("lease-"); });
-  segments_ = find_segments(std::move(names.value));
+  segments_ = find_segments(std::move(names));
   known_runs_.insert_range(std::views::keys(segments_));
 }
 
 std::string RemoteJournals::newcomer() {
   SideStore* store = side_store();
   if (store == nullptr) return {};
-  for (const auto& [run, names] : find_segments(with_retries(lock_.retries(), [&] { return store->list(); }).value))
+  for (const auto& [run, names] :
+       find_segments(with_retries(lock_.retries(), [&] { return store->list(); }).value_or({})))
     if (!known_runs_.contains(run)) return "journal-" + run;
   return {};
 }
@@ -75,28 +77,26 @@ std::string RemoteJournals::run_of(const LeftJournal& journal) const {
   return found == all.end() ? std::string() : *found;
 }
 
-bool RemoteJournals::read_text(const std::string& run, std::optional<std::string> local, std::string& text,
-                               FileError& error) {
+std::expected<std::optional<std::string>, runtime::FileError> RemoteJournals::read_text(
+    const std::string& run, std::optional<std::string> local) {
   if (const auto found = segments_.find(run); found != segments_.end()) {
-    Outcome<std::string> remote = download_journal(*side_store(), lock_.retries(), found->second);
-    if (remote.failure && remote.failure->kind == Failure::Kind::Denied) {
+    std::expected<std::string, Failure> remote = download_journal(*side_store(), lock_.retries(), found->second);
+    if (!remote && remote.error().kind == Failure::Kind::Denied) {
       // It stays for a role that may read it, and does not keep this one from writing the state.
-      note_unreadable(remote.failure->what);
+      note_unreadable(remote.error().what);
       hidden_runs_.insert(run);
-      return false;
+      return std::nullopt;
     }
-    if (remote.failure) error = {EIO, remote.failure->what};
-    text = local && local->starts_with(remote.value) ? std::move(*local) : std::move(remote.value);
-    return !remote.failure;
+    if (!remote) return std::unexpected(FileError{EIO, remote.error().what});
+    return local && local->starts_with(*remote) ? std::move(*local) : std::move(*remote);
   }
-  text = std::move(local).value_or("");
+  std::string text = std::move(local).value_or("");
   // Another machine has recovered what was uploaded. Its objects may have been removed on purpose since.
-  FileError ignored;
   size_t uploaded = 0;
   if (side_store() != nullptr &&
-      !llvm::StringRef(runtime::read_file(progress_path(run), ignored).value_or("")).getAsInteger(10, uploaded))
+      !llvm::StringRef(runtime::read_file(progress_path(run)).value_or("")).getAsInteger(10, uploaded))
     text = first_line(text) + text.substr(std::min(uploaded, text.size()));
-  return true;
+  return text;
 }
 
 std::optional<LeaseName> RemoteJournals::open_lease(const std::string& run) const {
@@ -108,10 +108,9 @@ std::optional<LeaseName> RemoteJournals::open_lease(const std::string& run) cons
 }
 
 LockInfo RemoteJournals::describe_run(const std::string& run, const LeaseName& lease) {
-  std::string ignored;
-  const std::string first = download_journal(*side_store(), lock_.retries(), {segments_.at(run).front()}).value;
+  const std::string first = download_journal(*side_store(), lock_.retries(), {segments_.at(run).front()}).value_or("");
   const runtime::JournalHeader header =
-      runtime::parse_journal(first_line(first), ignored).value_or(runtime::JournalContents()).header;
+      runtime::parse_journal(first_line(first)).value_or(runtime::JournalContents()).header;
   return {lease.id, "OperationTypeApply", header.who, header.begun};
 }
 
@@ -144,26 +143,25 @@ bool RemoteJournals::await_leases(std::chrono::steady_clock::time_point deadline
   return false;
 }
 
-std::vector<LeftJournal> RemoteJournals::find(bool whole, FileError& error) {
+std::expected<std::vector<LeftJournal>, runtime::FileError> RemoteJournals::find(bool whole) {
   side_store();
-  if (list_failure_ && list_failure_->kind == Failure::Kind::Transient) {
-    error = {EIO, list_failure_->what};
-    return {};
-  }
+  if (list_failure_ && list_failure_->kind == Failure::Kind::Transient)
+    return std::unexpected(FileError{EIO, list_failure_->what});
   const bool is_another_running = !segments_.empty() && lock_.holder().has_value();
   std::vector<LeftJournal> out;
   for (const std::string& run : runs()) {
     LeftJournal journal{journal_name(run)};
-    std::optional<std::string> local = runtime::read_dead_journal(local_path(run), journal.alive, error);
+    auto local = runtime::read_dead_journal(local_path(run), journal.alive);
+    if (!local) return std::unexpected(local.error());
     // A local file that is not locked shows that its run is dead, whoever holds the state's lock.
-    journal.alive |= is_another_running && !local && segments_.contains(run);
+    journal.alive |= is_another_running && !*local && segments_.contains(run);
     journal.alive |= whole && open_lease(run).has_value();
     if (const auto live = live_runs_.find(run); journal.alive && live != live_runs_.end()) journal.run = live->second;
-    if (error.code != 0) return {};
-    if (!journal.alive && (whole || !segments_.contains(run)) &&
-        !read_text(run, std::move(local), journal.text, error)) {
-      if (error.code != 0) return {};
-      continue;
+    if (!journal.alive && (whole || !segments_.contains(run))) {
+      auto text = read_text(run, std::move(*local));
+      if (!text) return std::unexpected(text.error());
+      if (!*text) continue;
+      journal.text = std::move(**text);
     }
     // Nothing is missing if another machine has recovered all of it.
     if (whole || journal.alive || segments_.contains(run) || journal.text != first_line(journal.text))
@@ -173,15 +171,13 @@ std::vector<LeftJournal> RemoteJournals::find(bool whole, FileError& error) {
 }
 
 std::string RemoteJournals::pending() {
-  FileError ignored;
-  const std::vector<LeftJournal> journals = find(false, ignored);
+  const std::vector<LeftJournal> journals = find(false).value_or({});
   return journals.empty() ? std::string() : journals.front().name;
 }
 
-std::unique_ptr<Journal> RemoteJournals::mirrored(std::unique_ptr<Journal> journal, const std::string& run,
-                                                  std::string header) {
+void RemoteJournals::add_mirror(Journal& journal, const std::string& run, std::string header) {
   SideStore* store = side_store();
-  if (journal == nullptr || store == nullptr) return journal;
+  if (store == nullptr) return;
   SegmentMirror::Run copy{run, std::move(header), {}, progress_path(run), [this] { lock_.forgo_lease(); }};
   known_runs_.insert(run);
   if (auto node = segments_.extract(run)) copy.segments = std::move(node.mapped());
@@ -189,16 +185,15 @@ std::unique_ptr<Journal> RemoteJournals::mirrored(std::unique_ptr<Journal> journ
   if (const std::optional<LeaseName> lease = lease_of_run(run);
       lease && !copy.segments.empty() && std::ranges::contains(leases_, lease->object()))
     copy.segments.insert(copy.segments.begin(), lease->object());
-  journal->set_mirror(std::make_unique<SegmentMirror>(*store, lock_.retries(), refusal_, std::move(copy)));
-  return journal;
+  journal.set_mirror(std::make_unique<SegmentMirror>(*store, lock_.retries(), refusal_, std::move(copy)));
 }
 
-std::unique_ptr<Journal> RemoteJournals::create(const runtime::JournalHeader& header, FileError& error,
-                                                Diagnostics& diags) {
+std::expected<std::unique_ptr<Journal>, runtime::FileError> RemoteJournals::create(const runtime::JournalHeader& header,
+                                                                                   Diagnostics& diags) {
   side_store();
   lock_.retries().outage->has_changes = true;
   report(diags);
-  if (!directory_.create(error)) return nullptr;
+  if (const auto created = directory_.create(); !created) return std::unexpected(created.error());
   // Not a warning, which a killed run would never print.
   if (const auto& notice = lock_.retries().outage->notice; notice && directory_.is_spare() && is_only_local())
     notice(fmt::format(
@@ -212,21 +207,26 @@ std::unique_ptr<Journal> RemoteJournals::create(const runtime::JournalHeader& he
   if (is_only_local()) lock_.forgo_lease();
   const LockInfo own{runtime::new_uuid(), "OperationTypeApply", header.who, header.begun, header.job};
   const std::string run = new_run_id(header.begun, is_only_local() ? nullptr : &lock_.lease_for_journal(own));
-  return mirrored(Journal::create(local_path(run), header, 0600, error), run, runtime::format_journal_header(header));
+  auto file = Journal::create(local_path(run), header, 0600);
+  if (file) add_mirror(**file, run, runtime::format_journal_header(header));
+  return file;
 }
 
-std::unique_ptr<Journal> RemoteJournals::reopen(const LeftJournal& journal, size_t length, FileError& error) {
+std::expected<std::unique_ptr<Journal>, runtime::FileError> RemoteJournals::reopen(const LeftJournal& journal,
+                                                                                   size_t length) {
   const std::string run = run_of(journal);
   PRAVOC_CHECK(!run.empty());
-  if (!directory_.create(error)) return nullptr;
+  if (const auto created = directory_.create(); !created) return std::unexpected(created.error());
   std::error_code ignored;
   // The text may differ from the local file, to whose length the progress refers.
   fs::remove(progress_path(run), ignored);
-  if (!runtime::write_file_atomic(local_path(run), journal.text, {}, error)) return nullptr;
-  std::unique_ptr<Journal> file = Journal::reopen(local_path(run), length, error);
-  if (!segments_.contains(run)) return file;
-  runtime::write_file_atomic(progress_path(run), std::to_string(length), {.durable = false}, error);
-  return mirrored(std::move(file), run, first_line(journal.text));
+  auto file = runtime::write_file_atomic(local_path(run), journal.text).and_then([&] {
+    return Journal::reopen(local_path(run), length);
+  });
+  if (!file || !segments_.contains(run)) return file;
+  std::ignore = runtime::write_file_atomic(progress_path(run), std::to_string(length), {.durable = false});
+  add_mirror(**file, run, first_line(journal.text));
+  return file;
 }
 
 void RemoteJournals::report(Diagnostics& diags) {
@@ -241,22 +241,22 @@ std::string RemoteJournals::how_to_discard(const LeftJournal& journal) const {
                      local_path(run), run);
 }
 
-std::vector<UnconfirmedObject> RemoteJournals::unconfirmed(FileError& error) {
-  std::vector<UnconfirmedObject> objects = runtime::read_unconfirmed(unconfirmed_name(), error);
+std::expected<std::vector<UnconfirmedObject>, runtime::FileError> RemoteJournals::unconfirmed() {
+  auto objects = runtime::read_unconfirmed(unconfirmed_name());
   SideStore* store = side_store();
-  if (store == nullptr || !has_unconfirmed_ || hides_unconfirmed_) return objects;
+  if (!objects || store == nullptr || !has_unconfirmed_ || hides_unconfirmed_) return objects;
   const auto text = with_retries(lock_.retries(), [&] { return store->get(kUnconfirmedObject); });
-  hides_unconfirmed_ = text.failure && text.failure->kind == Failure::Kind::Denied;
+  hides_unconfirmed_ = !text && text.error().kind == Failure::Kind::Denied;
   if (hides_unconfirmed_)
-    note_unreadable(text.failure->what);
-  else if (text.failure)
-    error = {EIO, text.failure->what};
-  for (UnconfirmedObject& object : runtime::parse_unconfirmed(text.value.value_or("")))
-    if (std::ranges::count(objects, object) == 0) objects.push_back(std::move(object));
+    note_unreadable(text.error().what);
+  else if (!text)
+    return std::unexpected(FileError{EIO, text.error().what});
+  for (UnconfirmedObject& object : runtime::parse_unconfirmed(text.value_or(std::nullopt).value_or("")))
+    if (!std::ranges::contains(*objects, object)) objects->push_back(std::move(object));
   return objects;
 }
 
-bool RemoteJournals::set_unconfirmed(const std::vector<UnconfirmedObject>& objects, FileError& error) {
+std::expected<void, runtime::FileError> RemoteJournals::set_unconfirmed(const std::vector<UnconfirmedObject>& objects) {
   std::vector<UnconfirmedObject> local = objects;
   if (SideStore* store = side_store();
       store != nullptr && !hides_unconfirmed_ && (has_unconfirmed_ || !objects.empty())) {
@@ -265,16 +265,14 @@ bool RemoteJournals::set_unconfirmed(const std::vector<UnconfirmedObject>& objec
         with_retries(lock_.retries(), [&] { return store->put(name, runtime::format_unconfirmed(objects)); });
     // Emptying it first needs no permission to delete.
     if (!failure && objects.empty()) store->remove({&name, 1});
-    if (failure && has_unconfirmed_) {
-      error = {EIO, std::move(failure->what)};
-      return false;
-    }
+    if (failure && has_unconfirmed_) return std::unexpected(FileError{EIO, std::move(failure->what)});
     if (failure) refusal_.set(failure->what);
     if (!failure) local.clear();
     has_unconfirmed_ = !failure && !objects.empty();
   }
-  if (!local.empty() && !directory_.create(error)) return false;
-  return runtime::write_unconfirmed(unconfirmed_name(), local, 0600, error);
+  if (!local.empty())
+    if (auto created = directory_.create(); !created) return created;
+  return runtime::write_unconfirmed(unconfirmed_name(), local, 0600);
 }
 
 Status RemoteJournals::remove_all() {

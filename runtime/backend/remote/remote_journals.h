@@ -2,6 +2,7 @@
 // place for one, so that another machine can recover from it (docs/decisions/remote-journal.md).
 #pragma once
 
+#include <expected>
 #include <map>
 #include <optional>
 #include <set>
@@ -29,20 +30,20 @@ class RemoteJournals final : public runtime::JournalStore {
   // With the state.
   Status remove_all();
 
-  std::vector<runtime::LeftJournal> find(bool whole, FileError& error) override;
+  std::expected<std::vector<runtime::LeftJournal>, FileError> find(bool whole) override;
   bool await_leases(std::chrono::steady_clock::time_point deadline) override;
   std::string pending() override;
-  std::unique_ptr<runtime::Journal> create(const runtime::JournalHeader& header, FileError& error,
-                                           Diagnostics& diags) override;
-  std::unique_ptr<runtime::Journal> reopen(const runtime::LeftJournal& journal, size_t length,
-                                           FileError& error) override;
+  std::expected<std::unique_ptr<runtime::Journal>, FileError> create(const runtime::JournalHeader& header,
+                                                                     Diagnostics& diags) override;
+  std::expected<std::unique_ptr<runtime::Journal>, FileError> reopen(const runtime::LeftJournal& journal,
+                                                                     size_t length) override;
   void report(Diagnostics& diags) override;
   std::string how_to_discard(const runtime::LeftJournal& journal) const override;
 
   bool is_only_local() override { return side_store() == nullptr || !refusal_.get().empty(); }
   std::string unconfirmed_name() const override { return directory_.path() + "/unconfirmed"; }
-  std::vector<runtime::UnconfirmedObject> unconfirmed(FileError& error) override;
-  bool set_unconfirmed(const std::vector<runtime::UnconfirmedObject>& objects, FileError& error) override;
+  std::expected<std::vector<runtime::UnconfirmedObject>, FileError> unconfirmed() override;
+  std::expected<void, FileError> set_unconfirmed(const std::vector<runtime::UnconfirmedObject>& objects) override;
 
  private:
   // Null if the backend has none, or refuses to list it.
@@ -55,9 +56,10 @@ class RemoteJournals final : public runtime::JournalStore {
   LockInfo describe_run(const std::string& run, const LeaseName& lease);
   std::string run_of(const runtime::LeftJournal& journal) const;
   std::string journal_name(const std::string& run) const;
-  bool read_text(const std::string& run, std::optional<std::string> local, std::string& text, FileError& error);
-  std::unique_ptr<runtime::Journal> mirrored(std::unique_ptr<runtime::Journal> journal, const std::string& run,
-                                             std::string header);
+  // Nothing if this role may not read it.
+  std::expected<std::optional<std::string>, FileError> read_text(const std::string& run,
+                                                                 std::optional<std::string> local);
+  void add_mirror(runtime::Journal& journal, const std::string& run, std::string header);
 
   RemoteLock& lock_;
   const JournalDirectory directory_;

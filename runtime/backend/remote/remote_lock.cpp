@@ -37,20 +37,21 @@ runtime::StateLock::Attempt RemoteLock::request(const LockInfo& info, const Lock
   info_ = info;
   if (client_->side_store() != nullptr && client_->describes_holder()) info_.lease = lease.text();
   bool uncertain = false;
-  const Outcome<LockAttempt> attempt = with_retries(retries_, [&] {
-    Outcome<LockAttempt> one = former == nullptr ? client_->lock(info_) : client_->lock_over(*former, info_);
-    uncertain |= one.failure && one.failure->kind == Failure::Kind::Transient;
+  const std::expected<LockAttempt, Failure> attempt = with_retries(retries_, [&] {
+    std::expected<LockAttempt, Failure> one =
+        former == nullptr ? client_->lock(info_) : client_->lock_over(*former, info_);
+    uncertain |= !one && one.error().kind == Failure::Kind::Transient;
     return one;
   });
-  if (attempt.failure) {
+  if (!attempt) {
     // A request whose reply was lost may have taken it.
     const bool may_be_left = uncertain && client_->unlock().has_value();
-    return {false,
-            {},
-            {EIO,
-             attempt.failure->what + (may_be_left ? fmt::format("; a lock with the id {} may be left", info.id) : "")}};
+    return {
+        false,
+        {},
+        {EIO, attempt.error().what + (may_be_left ? fmt::format("; a lock with the id {} may be left", info.id) : "")}};
   }
-  if (!attempt.value.acquired) return {false, attempt.value.holder, {}};
+  if (!attempt->acquired) return {false, attempt->holder, {}};
   held_ = true;
   lost_ = stopping_ = false;
   watcher_ = std::thread([this] { watch(); });
@@ -76,8 +77,8 @@ void RemoteLock::forgo_lease() {
   if (held_ && !info_.lease.empty() && !lease_->name().locks.empty()) {
     LockInfo plain = info_;
     plain.lease.clear();
-    if (!with_retries(retries_, [&] { return client_->holds_lock(); }).value ||
-        !with_retries(retries_, [&] { return client_->lock_over(info_, plain); }).value.acquired)
+    if (!with_retries(retries_, [&] { return client_->holds_lock(); }).value_or(false) ||
+        !with_retries(retries_, [&] { return client_->lock_over(info_, plain); }).value_or({}).acquired)
       return;
     info_ = std::move(plain);
   }
@@ -111,7 +112,7 @@ runtime::Standing RemoteLock::standing() const {
 bool RemoteLock::end_lease(const std::string& id, const LeaseName* with_open_creates) {
   SideStore* store = client_->side_store();
   if (store == nullptr) return false;
-  const std::vector<std::string> names = with_retries(retries_, [&] { return store->list(); }).value;
+  const std::vector<std::string> names = with_retries(retries_, [&] { return store->list(); }).value_or({});
   for (const auto& [run, segments] : find_segments(names))
     if (const std::optional<LeaseName> lease = lease_of_run(run); lease && lease->id == id)
       return !with_retries(retries_, [&] { return mark_as_ended(*store, *lease); });
@@ -122,15 +123,15 @@ bool RemoteLock::end_lease(const std::string& id, const LeaseName* with_open_cre
   return false;
 }
 
-Outcome<bool> RemoteLock::holds_lock() {
+std::expected<bool, Failure> RemoteLock::holds_lock() {
   const std::lock_guard guard(description_mutex_);
   return client_->holds_lock();
 }
 
 void RemoteLock::ask_store() {
   // No answer is no evidence: the next write asks again.
-  const Outcome<bool> holds = holds_lock();
-  if (!holds.failure && !holds.value) lost_ = true;
+  const std::expected<bool, Failure> holds = holds_lock();
+  if (holds && !*holds) lost_ = true;
 }
 
 void RemoteLock::watch() {
@@ -154,13 +155,13 @@ void RemoteLock::stop_watching() {
 
 Status RemoteLock::confirm() {
   if (!held_) return std::nullopt;
-  const Outcome<bool> holds = with_retries(retries_, [&] { return holds_lock(); });
-  if (holds.failure || holds.value) return holds.failure;
+  const std::expected<bool, Failure> holds = with_retries(retries_, [&] { return holds_lock(); });
+  if (!holds || *holds) return status_of(holds);
   lost_ = true;
   stop_watching();
   const std::lock_guard guard(description_mutex_);
-  const Outcome<LockAttempt> again = with_retries(retries_, [&] { return client_->lock(info_); });
-  if (again.failure || again.value.acquired) return again.failure;
+  const std::expected<LockAttempt, Failure> again = with_retries(retries_, [&] { return client_->lock(info_); });
+  if (!again || again->acquired) return status_of(again);
   return Failure{Failure::Kind::Conflict, "another run holds the lock"};
 }
 
@@ -173,7 +174,7 @@ bool RemoteLock::restore_dead_lock() {
   if (!end_lease(lease->id, keeps_out ? &*lease : nullptr) || !keeps_out) return false;
   dead->id = lease->id;
   dead->renewed.clear();
-  if (!with_retries(retries_, [&] { return client_->lock_over(info_, *dead); }).value.acquired) return false;
+  if (!with_retries(retries_, [&] { return client_->lock_over(info_, *dead); }).value_or({}).acquired) return false;
   if (const auto& notice = retries_.outage->notice)
     notice("the lock of the killed run stays, to keep Terraform out until `pravoc apply` has recovered its work");
   return true;
@@ -215,7 +216,7 @@ std::optional<LockInfo> RemoteLock::holder() const {
   if (is_held() || !client_->has_lock()) return std::nullopt;
   const auto found = with_retries(retries_, [&] { return client_->holder(); });
   // In doubt, somebody holds it.
-  return found.failure ? LockInfo() : found.value;
+  return found.value_or(LockInfo());
 }
 
 bool RemoteLock::force_unlock(const std::string& id, Diagnostics& diags) {

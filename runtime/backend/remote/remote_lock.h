@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <condition_variable>
+#include <expected>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -66,7 +67,7 @@ class RemoteLock final : public runtime::StateLock {
   void begin_lease(LeaseName name, LockInfo run, Moment begun);
   bool restore_dead_lock();
   bool end_lease(const std::string& id, const LeaseName* with_open_creates = nullptr);
-  Outcome<bool> holds_lock();
+  std::expected<bool, Failure> holds_lock();
   void ask_store();
   void watch();
   void stop_watching();

@@ -29,13 +29,13 @@ class RemoteStore final : public runtime::StateStore {
 
   std::optional<Document> read(Diagnostics& diags) override {
     std::thread listing([this] { journals_.refresh(); });
-    Outcome<Stored> stored = get();
+    std::expected<Stored, Failure> stored = get();
     listing.join();
-    if (stored.failure) {
-      diags.emit({}, diag::StateUnreadable, stored.failure->what);
+    if (!stored) {
+      diags.emit({}, diag::StateUnreadable, stored.error().what);
       return std::nullopt;
     }
-    base_ = std::move(stored.value);
+    base_ = std::move(*stored);
     return base_.data && !base_.data->empty() ? std::make_shared<const std::string>(*base_.data) : nullptr;
   }
 
@@ -48,8 +48,8 @@ class RemoteStore final : public runtime::StateStore {
       return false;
     }
     // After the list, since a run writes the state before it removes its journal.
-    const Outcome<Stored> now = get();
-    if (now.failure || is_own(now.value.data)) return true;
+    const std::expected<Stored, Failure> now = get();
+    if (!now || is_own(now->data)) return true;
     diags.emit({}, diag::StateReplaced, name_).help("nothing was changed; run the command again");
     return false;
   }
@@ -57,12 +57,12 @@ class RemoteStore final : public runtime::StateStore {
   bool write(Contents contents, const std::string* previous, Diagnostics& diags) override {
     lock_.retries().outage->has_changes = true;
     std::string data = runtime::whole_text([&](runtime::TextSink sink) { contents(sink); });
-    if (runtime::FileError error;
-        previous != nullptr && !backup_.empty() && !runtime::write_file_atomic(backup_, *previous, {}, error)) {
-      diags.emit({}, diag::StateWriteFailed, error.what)
-          .help("this file is the backup; name another place for it with `-backup=FILE`");
-      return false;
-    }
+    if (previous != nullptr && !backup_.empty())
+      if (const auto saved = runtime::write_file_atomic(backup_, *previous); !saved) {
+        diags.emit({}, diag::StateWriteFailed, saved.error().what)
+            .help("this file is the backup; name another place for it with `-backup=FILE`");
+        return false;
+      }
     // The new holder may be a program that does not compare before it writes.
     Status failure = lock_.confirm();
     if (failure && failure->kind == Failure::Kind::Conflict) {
@@ -90,7 +90,7 @@ class RemoteStore final : public runtime::StateStore {
   }
 
  private:
-  Outcome<Stored> get() {
+  std::expected<Stored, Failure> get() {
     return with_retries(lock_.retries(), [&] { return client_.get(); });
   }
 
@@ -102,18 +102,18 @@ class RemoteStore final : public runtime::StateStore {
   // After a failure the state is read back: the write may have arrived, or only the version may have changed.
   Status put(std::string data) {
     for (Attempts attempts(lock_.retries());;) {
-      Outcome<std::string> version = client_.put(data, base_);
-      if (!version.failure) return settle({std::move(data), std::move(version.value)});
-      const Failure::Kind kind = version.failure->kind;
-      if (kind == Failure::Kind::Denied || kind == Failure::Kind::Permanent) return version.failure;
-      const bool may_repeat = attempts.wait_for_next(*version.failure);
-      Outcome<Stored> now = get();
-      if (!now.failure && now.value.data == data) return settle(std::move(now.value));
-      if (!now.failure && !is_own(now.value.data)) return Failure{Failure::Kind::Conflict, "it has changed"};
-      if (!now.failure) base_ = std::move(now.value);
-      if (now.failure || !may_repeat) {
+      std::expected<std::string, Failure> version = client_.put(data, base_);
+      if (version) return settle({std::move(data), std::move(*version)});
+      const Failure::Kind kind = version.error().kind;
+      if (kind == Failure::Kind::Denied || kind == Failure::Kind::Permanent) return status_of(version);
+      const bool may_repeat = attempts.wait_for_next(version.error());
+      std::expected<Stored, Failure> now = get();
+      if (now && now->data == data) return settle(std::move(*now));
+      if (now && !is_own(now->data)) return Failure{Failure::Kind::Conflict, "it has changed"};
+      if (now) base_ = std::move(*now);
+      if (!now || !may_repeat) {
         uncertain_ = std::move(data);
-        return Failure{Failure::Kind::Transient, now.failure.value_or(*version.failure).what};
+        return Failure{Failure::Kind::Transient, status_of(now).value_or(version.error()).what};
       }
     }
   }
@@ -142,14 +142,15 @@ runtime::StateBackend remote_state(std::shared_ptr<Backend> backend, const std::
   return {std::move(lock), std::move(store), options.codec};
 }
 
-Outcome<std::vector<std::string>> list_workspaces(Backend& backend) {
+std::expected<std::vector<std::string>, Failure> list_workspaces(Backend& backend) {
   if (!backend.has_workspaces()) return std::vector{backend.only_workspace()};
-  Outcome<std::vector<std::string>> names = with_retries(backend.retry_policy(), [&] { return backend.workspaces(); });
-  if (names.failure) return names;
-  std::erase(names.value, "default");
-  std::ranges::sort(names.value);
-  names.value.erase(std::unique(names.value.begin(), names.value.end()), names.value.end());
-  if (backend.has_default()) names.value.insert(names.value.begin(), "default");
+  std::expected<std::vector<std::string>, Failure> names =
+      with_retries(backend.retry_policy(), [&] { return backend.workspaces(); });
+  if (!names) return names;
+  std::erase(*names, "default");
+  std::ranges::sort(*names);
+  names->erase(std::unique(names->begin(), names->end()), names->end());
+  if (backend.has_default()) names->insert(names->begin(), "default");
   return names;
 }
 

@@ -1,6 +1,7 @@
 // Makes a remote backend's client into the store and the lock that StateManager works with.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <string>
 #include <vector>
@@ -23,6 +24,6 @@ runtime::StateBackend remote_state(std::shared_ptr<Backend> backend, const std::
                                    const RemoteOptions& options);
 
 // "default" if the backend has it, then the others by name. With retries.
-Outcome<std::vector<std::string>> list_workspaces(Backend& backend);
+std::expected<std::vector<std::string>, Failure> list_workspaces(Backend& backend);
 
 }  // namespace pravo::remote

@@ -9,9 +9,11 @@
 
 namespace pravo::remote {
 
-Outcome<std::vector<std::string>> side_names(Outcome<std::vector<std::string>> keys, std::string_view prefix) {
-  for (std::string& key : keys.value) key.erase(0, prefix.size());
-  std::erase_if(keys.value, [](const std::string& name) {
+std::expected<std::vector<std::string>, Failure> side_names(std::expected<std::vector<std::string>, Failure> keys,
+                                                            std::string_view prefix) {
+  if (!keys) return keys;
+  for (std::string& key : *keys) key.erase(0, prefix.size());
+  std::erase_if(*keys, [](const std::string& name) {
     return name.empty() || !std::ranges::all_of(name, [](char c) { return llvm::isAlnum(c) || c == '-'; });
   });
   return keys;

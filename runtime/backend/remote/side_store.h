@@ -1,6 +1,7 @@
 // Small objects beside a remote state: its journals, and its list of unconfirmed objects.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <span>
 #include <string>
@@ -18,8 +19,8 @@ inline constexpr const char* kUnconfirmedObject = "unconfirmed";
 class SideStore {
  public:
   virtual ~SideStore() = default;
-  virtual Outcome<std::vector<std::string>> list() = 0;
-  virtual Outcome<std::optional<std::string>> get(const std::string& name) = 0;
+  virtual std::expected<std::vector<std::string>, Failure> list() = 0;
+  virtual std::expected<std::optional<std::string>, Failure> get(const std::string& name) = 0;
   virtual Status put(const std::string& name, std::string_view data) = 0;
   // The last name goes last, since the last segment of a journal tells that the state has all of them. A name that does
   // not exist is no failure.
@@ -29,7 +30,8 @@ class SideStore {
 };
 
 // The result of SideStore::list(), from the keys that start with `prefix`.
-Outcome<std::vector<std::string>> side_names(Outcome<std::vector<std::string>> keys, std::string_view prefix);
+std::expected<std::vector<std::string>, Failure> side_names(std::expected<std::vector<std::string>, Failure> keys,
+                                                            std::string_view prefix);
 
 // SideStore::remove(), in which each request is repeated by itself.
 Status remove_with_retries(SideStore& store, const RetryPolicy& retries, std::span<const std::string> names);

@@ -18,15 +18,16 @@ class BucketBackend final : public Backend {
   BucketBackend(std::shared_ptr<aws::Session> session, BucketOptions bucket, ClientOptions options)
       : session_(std::move(session)), bucket_(session_, std::move(bucket)), options_(std::move(options)) {}
 
-  Outcome<std::vector<std::string>> workspaces() override {
-    Outcome<std::vector<std::string>> names = bucket_.list(options_.layout.listing_prefix());
+  std::expected<std::vector<std::string>, Failure> workspaces() override {
+    std::expected<std::vector<std::string>, Failure> names = bucket_.list(options_.layout.listing_prefix());
     // A role for one key of a shared bucket may not list the default prefix, and so has no other workspaces. Reading
     // its state tells that apart from invalid credentials.
-    if (names.failure && names.failure->kind == Failure::Kind::Denied && options_.layout.listing_prefix() == "env:/" &&
-        !bucket_.get(options_.layout.object_of("default")).failure)
+    if (!names && names.error().kind == Failure::Kind::Denied && options_.layout.listing_prefix() == "env:/" &&
+        bucket_.get(options_.layout.object_of("default")))
       return std::vector<std::string>();
-    for (std::string& name : names.value) name = options_.layout.workspace_of(name);
-    std::erase(names.value, "");
+    if (!names) return names;
+    for (std::string& name : *names) name = options_.layout.workspace_of(name);
+    std::erase(*names, "");
     return names;
   }
 
@@ -66,15 +67,16 @@ Status add_encryption(const Settings& settings, BucketOptions& bucket) {
   return std::nullopt;
 }
 
-Outcome<BucketOptions> bucket_options(const Settings& settings) {
+std::expected<BucketOptions, Failure> bucket_options(const Settings& settings) {
   BucketOptions bucket{settings.text("bucket")};
-  if (bucket.name.empty()) return aws::permanent("`bucket` is required", "bucket");
+  if (bucket.name.empty()) return std::unexpected(aws::permanent("`bucket` is required", "bucket"));
   if (bucket.name.starts_with("arn:") || bucket.name.ends_with("--x-s3"))
-    return aws::permanent("`bucket` cannot be an ARN or a directory bucket", "bucket");
-  if (!aws::is_word(bucket.name, "-._:")) return aws::permanent("`bucket` is not the name of a bucket", "bucket");
+    return std::unexpected(aws::permanent("`bucket` cannot be an ARN or a directory bucket", "bucket"));
+  if (!aws::is_word(bucket.name, "-._:"))
+    return std::unexpected(aws::permanent("`bucket` is not the name of a bucket", "bucket"));
   bucket.checksums = !settings.flag("skip_s3_checksum");
   if (const std::string acl = settings.text("acl"); !acl.empty()) bucket.write_headers["x-amz-acl"] = acl;
-  if (Status failure = add_encryption(settings, bucket)) return *failure;
+  if (Status failure = add_encryption(settings, bucket)) return std::unexpected(*failure);
   return bucket;
 }
 
@@ -84,30 +86,30 @@ aws::Fields object_headers(const aws::Fields& tags) {
   return headers;
 }
 
-Outcome<Layout> configured_layout(const Settings& settings) {
+std::expected<Layout, Failure> configured_layout(const Settings& settings) {
   Layout layout{settings.text("key"),
                 settings.has("workspace_key_prefix") ? settings.text("workspace_key_prefix") : kUsualPrefix};
-  if (layout.key.empty()) return aws::permanent("`key` is required", "key");
+  if (layout.key.empty()) return std::unexpected(aws::permanent("`key` is required", "key"));
   for (const char* name : {"key", "workspace_key_prefix"})
     if (const std::string path = settings.text(name); path.starts_with('/') || path.ends_with('/'))
-      return aws::permanent(fmt::format("`{}` must not start or end with `/`", name), name);
+      return std::unexpected(aws::permanent(fmt::format("`{}` must not start or end with `/`", name), name));
   return layout;
 }
 
 }  // namespace
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
-  Outcome<BucketOptions> bucket = bucket_options(settings);
-  if (bucket.failure) return *bucket.failure;
-  Outcome<Layout> layout = configured_layout(settings);
-  if (layout.failure) return *layout.failure;
-  Outcome<std::shared_ptr<aws::Session>> session = aws::open_session(settings);
-  if (session.failure) return *session.failure;
-  ClientOptions options{std::move(layout.value), settings.text("dynamodb_table"), settings.flag("use_lockfile"),
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings) {
+  std::expected<BucketOptions, Failure> bucket = bucket_options(settings);
+  if (!bucket) return std::unexpected(bucket.error());
+  std::expected<Layout, Failure> layout = configured_layout(settings);
+  if (!layout) return std::unexpected(layout.error());
+  std::expected<std::shared_ptr<aws::Session>, Failure> session = aws::open_session(settings);
+  if (!session) return std::unexpected(session.error());
+  ClientOptions options{std::move(*layout), settings.text("dynamodb_table"), settings.flag("use_lockfile"),
                         object_headers(settings.text_map("state_tags")),
                         object_headers(settings.text_map("lock_tags"))};
   return std::shared_ptr<Backend>(
-      std::make_shared<BucketBackend>(std::move(session.value), std::move(bucket.value), std::move(options)));
+      std::make_shared<BucketBackend>(std::move(*session), std::move(*bucket), std::move(options)));
 }
 
 }  // namespace pravo::remote::s3

@@ -1,10 +1,12 @@
 // The `s3` backend (docs/reference/backends/s3.md).
 #pragma once
 
+#include <expected>
+
 #include "runtime/backend/remote/client.h"
 
 namespace pravo::remote::s3 {
 
-Outcome<std::shared_ptr<Backend>> configure(const Settings& settings);
+std::expected<std::shared_ptr<Backend>, Failure> configure(const Settings& settings);
 
 }  // namespace pravo::remote::s3

@@ -21,9 +21,9 @@ bool is_no_such_key(const WebResponse& response) {
   return response.status == 404 && aws::parse_error(response).code == "NoSuchKey";
 }
 
-bool is_not_implemented(const Outcome<WebResponse>& response) {
-  return !response.failure && !response.value.ok() &&
-         (response.value.status == 501 || aws::parse_error(response.value).code == "NotImplemented");
+bool is_not_implemented(const std::expected<WebResponse, Failure>& response) {
+  return response && !response->ok() &&
+         (response->status == 501 || aws::parse_error(*response).code == "NotImplemented");
 }
 
 // A proxy that compresses marks an ETag as weak, and no condition matches a weak one.
@@ -69,59 +69,63 @@ Failure Bucket::failure(const WebResponse& response, std::string_view verb, std:
   return aws::permanent(fmt::format("cannot {}: the bucket does not exist (NoSuchBucket)", action), "bucket");
 }
 
-Outcome<std::optional<Object>> Bucket::get(const std::string& key) { return get_version(key, ""); }
+std::expected<std::optional<Object>, Failure> Bucket::get(const std::string& key) { return get_version(key, ""); }
 
-Outcome<std::string> Bucket::download(const std::string& key, const std::string& version) {
-  Outcome<std::optional<Object>> object = get_version(key, version);
-  if (object.failure) return *object.failure;
-  if (!object.value) return aws::permanent(fmt::format("`{}` does not exist", url(key)));
-  return std::move(object.value->data);
+std::expected<std::string, Failure> Bucket::download(const std::string& key, const std::string& version) {
+  std::expected<std::optional<Object>, Failure> object = get_version(key, version);
+  if (!object) return std::unexpected(object.error());
+  if (!*object) return std::unexpected(aws::permanent(fmt::format("`{}` does not exist", url(key))));
+  return std::move((*object)->data);
 }
 
-Outcome<std::optional<Object>> Bucket::get_version(const std::string& key, const std::string& version) {
+std::expected<std::optional<Object>, Failure> Bucket::get_version(const std::string& key, const std::string& version) {
   aws::Request read = request("GET", key);
   if (!version.empty()) read.query["versionId"] = version;
   read.headers = options_.read_headers;
   if (options_.checksums) read.headers["x-amz-checksum-mode"] = "ENABLED";
-  Outcome<WebResponse> sent = session_->send(read);
-  if (sent.failure) return *sent.failure;
-  WebResponse& response = sent.value;
+  std::expected<WebResponse, Failure> sent = session_->send(read);
+  if (!sent) return std::unexpected(sent.error());
+  WebResponse& response = *sent;
   if (is_no_such_key(response)) return std::optional<Object>();
-  if (response.status != 200) return failure(response, "read", key);
+  if (response.status != 200) return std::unexpected(failure(response, "read", key));
   if (!is_intact(response))
-    return Failure{Failure::Kind::Transient,
-                   fmt::format("cannot read `{}`: the body is incomplete or does not match its checksum", url(key))};
+    return std::unexpected(
+        Failure{Failure::Kind::Transient,
+                fmt::format("cannot read `{}`: the body is incomplete or does not match its checksum", url(key))});
   return std::optional(Object{std::move(response.body), strong_etag(response), response.header(kDigestsHeader)});
 }
 
-Outcome<std::vector<std::string>> Bucket::list(const std::string& prefix) {
+std::expected<std::vector<std::string>, Failure> Bucket::list(const std::string& prefix) {
   aws::Request page = request("GET", "");
   page.query = {{"list-type", "2"}, {"prefix", prefix}, {"encoding-type", "url"}};
   std::vector<std::string> keys;
   std::set<std::string> tokens;
   while (true) {
-    const Outcome<WebResponse> response = session_->send(page);
-    if (response.failure) return *response.failure;
-    if (!response.value.ok()) return failure(response.value, "list", prefix);
-    const Outcome<XmlElement> root = parse_xml(response.value.body);
-    if (root.failure) return *root.failure;
-    if (!root.value.name.starts_with("ListBucket"))
-      return Failure{Failure::Kind::Transient, fmt::format("cannot list `{}`: the answer is no listing", url(prefix))};
-    const bool escaped = root.value.text_of("EncodingType") == "url";
-    for (const XmlElement& entry : root.value.children) {
+    const std::expected<WebResponse, Failure> response = session_->send(page);
+    if (!response) return std::unexpected(response.error());
+    if (!response->ok()) return std::unexpected(failure(*response, "list", prefix));
+    const std::expected<XmlElement, Failure> root = parse_xml(response->body);
+    if (!root) return std::unexpected(root.error());
+    if (!root->name.starts_with("ListBucket"))
+      return std::unexpected(
+          Failure{Failure::Kind::Transient, fmt::format("cannot list `{}`: the answer is no listing", url(prefix))});
+    const bool escaped = root->text_of("EncodingType") == "url";
+    for (const XmlElement& entry : root->children) {
       if (entry.name != "Contents") continue;
       std::string key = escaped ? percent_decode(entry.text_of("Key"), UrlPart::Query) : entry.text_of("Key");
       if (key.starts_with(prefix)) keys.push_back(std::move(key));
     }
-    if (root.value.text_of("IsTruncated") != "true") return keys;
-    const std::string token = root.value.text_of("NextContinuationToken");
+    if (root->text_of("IsTruncated") != "true") return keys;
+    const std::string token = root->text_of("NextContinuationToken");
     if (token.empty() || !tokens.insert(token).second)
-      return aws::permanent(fmt::format("cannot list `{}`: the store does not lead to the next page", url(prefix)));
+      return std::unexpected(
+          aws::permanent(fmt::format("cannot list `{}`: the store does not lead to the next page", url(prefix))));
     page.query["continuation-token"] = token;
   }
 }
 
-Outcome<WebResponse> Bucket::send_put(const std::string& key, std::string_view data, const aws::Fields& headers) {
+std::expected<WebResponse, Failure> Bucket::send_put(const std::string& key, std::string_view data,
+                                                     const aws::Fields& headers) {
   aws::Request write = request("PUT", key);
   write.body = data;
   write.headers = options_.write_headers;
@@ -138,68 +142,72 @@ Outcome<WebResponse> Bucket::send_put(const std::string& key, std::string_view d
   return session_->send(write);
 }
 
-Outcome<std::string> Bucket::etag_of(const Outcome<WebResponse>& response, const std::string& key) const {
-  if (response.failure) return *response.failure;
-  if (response.value.ok()) return strong_etag(response.value);
-  Failure why = failure(response.value, "write", key);
+std::expected<std::string, Failure> Bucket::etag_of(const std::expected<WebResponse, Failure>& response,
+                                                    const std::string& key) const {
+  if (!response) return std::unexpected(response.error());
+  if (response->ok()) return strong_etag(*response);
+  Failure why = failure(*response, "write", key);
   // The answer to If-Match for an object that was deleted.
-  if (is_no_such_key(response.value)) why.kind = Failure::Kind::Conflict;
-  return why;
+  if (is_no_such_key(*response)) why.kind = Failure::Kind::Conflict;
+  return std::unexpected(why);
 }
 
-Outcome<std::string> Bucket::put(const std::string& key, std::string_view data, const aws::Fields& headers) {
+std::expected<std::string, Failure> Bucket::put(const std::string& key, std::string_view data,
+                                                const aws::Fields& headers) {
   return etag_of(send_put(key, data, headers), key);
 }
 
 // A versioned bucket of Ceph ignores `If-None-Match`, and would overwrite another run's lock.
 Status Bucket::require_absent(const std::string& key) {
   if (session_->is_amazon_s3()) return std::nullopt;
-  const Outcome<std::optional<Object>> now = get(key);
-  if (now.value) return Failure{Failure::Kind::Conflict, fmt::format("`{}` exists", url(key))};
+  const std::expected<std::optional<Object>, Failure> now = get(key);
+  if (now && *now) return Failure{Failure::Kind::Conflict, fmt::format("`{}` exists", url(key))};
   // A role that may not list is denied what does not exist.
-  return now.failure && now.failure->kind == Failure::Kind::Transient ? now.failure : std::nullopt;
+  return !now && now.error().kind == Failure::Kind::Transient ? status_of(now) : std::nullopt;
 }
 
-Outcome<WebResponse> Bucket::put_if(const std::string& key, std::string_view data, aws::Fields headers,
-                                    const std::string& condition, std::string_view value) {
+std::expected<WebResponse, Failure> Bucket::put_if(const std::string& key, std::string_view data, aws::Fields headers,
+                                                   const std::string& condition, std::string_view value) {
   headers[condition] = value;
   return send_put(key, data, headers);
 }
 
-Outcome<std::string> Bucket::create(const std::string& key, std::string_view data, const aws::Fields& headers) {
-  if (Status taken = require_absent(key)) return *taken;
-  const Outcome<WebResponse> response = put_if(key, data, headers, "if-none-match", "*");
-  Outcome<std::string> etag = etag_of(response, key);
-  if (etag.failure && is_not_implemented(response))
-    etag.failure->what += "; `use_lockfile` needs a store with conditional writes";
+std::expected<std::string, Failure> Bucket::create(const std::string& key, std::string_view data,
+                                                   const aws::Fields& headers) {
+  if (Status taken = require_absent(key)) return std::unexpected(*taken);
+  const std::expected<WebResponse, Failure> response = put_if(key, data, headers, "if-none-match", "*");
+  std::expected<std::string, Failure> etag = etag_of(response, key);
+  if (!etag && is_not_implemented(response))
+    etag.error().what += "; `use_lockfile` needs a store with conditional writes";
   return etag;
 }
 
-Outcome<std::string> Bucket::replace(const std::string& key, std::string_view data, const aws::Fields& headers,
-                                     const std::optional<std::string>& base, const std::string& etag) {
+std::expected<std::string, Failure> Bucket::replace(const std::string& key, std::string_view data,
+                                                    const aws::Fields& headers, const std::optional<std::string>& base,
+                                                    const std::string& etag) {
   const auto require_base = [&](bool with_etag) -> Status {
-    const Outcome<std::optional<Object>> now = get(key);
-    if (now.failure) return now.failure;
-    if (now.value ? now.value->data == base && (!with_etag || now.value->etag == etag) : !base) return std::nullopt;
+    const std::expected<std::optional<Object>, Failure> now = get(key);
+    if (!now) return now.error();
+    if (*now ? (*now)->data == base && (!with_etag || (*now)->etag == etag) : !base) return std::nullopt;
     return Failure{Failure::Kind::Conflict, fmt::format("`{}` has changed", url(key))};
   };
   if (!base && !lacks_if_none_match_) {
-    if (Status taken = require_absent(key)) return *taken;
-    const Outcome<WebResponse> response = put_if(key, data, headers, "if-none-match", "*");
+    if (Status taken = require_absent(key)) return std::unexpected(*taken);
+    const std::expected<WebResponse, Failure> response = put_if(key, data, headers, "if-none-match", "*");
     if (!is_not_implemented(response)) return etag_of(response, key);
     lacks_if_none_match_ = true;
   }
   if (base && !etag.empty() && !lacks_if_match_) {
     // Some stores want the ETag without its quotes, and a versioned bucket of Ceph refuses both forms.
     for (const std::string_view form : {std::string_view(etag), trim(etag, "\"")}) {
-      const Outcome<WebResponse> response = put_if(key, data, headers, "if-match", form);
+      const std::expected<WebResponse, Failure> response = put_if(key, data, headers, "if-match", form);
       if (is_not_implemented(response)) break;
-      if (response.failure || response.value.status != 412) return etag_of(response, key);
-      if (Status changed = require_base(/*with_etag=*/true)) return *changed;
+      if (!response || response->status != 412) return etag_of(response, key);
+      if (Status changed = require_base(/*with_etag=*/true)) return std::unexpected(*changed);
     }
     lacks_if_match_ = true;
   }
-  if (Status changed = require_base(/*with_etag=*/false)) return *changed;
+  if (Status changed = require_base(/*with_etag=*/false)) return std::unexpected(*changed);
   return put(key, data, headers);
 }
 
@@ -210,34 +218,34 @@ Status Bucket::replace_atomically(const std::string& key, std::string_view data,
   // Two writes of the same text, which a store that obeys conditions refuses.
   for (const auto& [condition, value] : {std::pair{"if-none-match", "*"}, {"if-match", R"("0")"}}) {
     if (session_->is_amazon_s3()) break;
-    const Outcome<WebResponse> probe = put_if(key, seen.data, headers, condition, value);
-    if (!probe.failure && probe.value.status == 412) continue;
-    const Status failure = is_not_implemented(probe) ? std::nullopt : etag_of(probe, key).failure;
+    const std::expected<WebResponse, Failure> probe = put_if(key, seen.data, headers, condition, value);
+    if (probe && probe->status == 412) continue;
+    const Status failure = is_not_implemented(probe) ? std::nullopt : status_of(etag_of(probe, key));
     return failure && failure->kind == Failure::Kind::Transient ? *failure : refusal;
   }
   for (const std::string_view form : {std::string_view(seen.etag), trim(seen.etag, "\"")}) {
-    const Outcome<WebResponse> response = put_if(key, data, headers, "if-match", form);
-    if (response.failure || response.value.status != 412) return etag_of(response, key).failure;
+    const std::expected<WebResponse, Failure> response = put_if(key, data, headers, "if-match", form);
+    if (!response || response->status != 412) return status_of(etag_of(response, key));
   }
   return refusal;
 }
 
 Status Bucket::remove(const std::string& key) {
-  const Outcome<WebResponse> response = session_->send(request("DELETE", key));
-  if (response.failure || response.value.ok() || is_no_such_key(response.value)) return response.failure;
-  return failure(response.value, "delete", key);
+  const std::expected<WebResponse, Failure> response = session_->send(request("DELETE", key));
+  if (!response || response->ok() || is_no_such_key(*response)) return status_of(response);
+  return failure(*response, "delete", key);
 }
 
 Status Bucket::remove_unchanged(const std::string& key, const Object& seen) {
   if (seen.etag.empty()) return remove(key);
   aws::Request conditional = request("DELETE", key);
   conditional.headers["if-match"] = seen.etag;
-  const Outcome<WebResponse> response = session_->send(conditional);
-  if (response.failure || response.value.ok() || is_no_such_key(response.value)) return response.failure;
-  if (Failure why = failure(response.value, "delete", key); why.kind == Failure::Kind::Transient) return why;
+  const std::expected<WebResponse, Failure> response = session_->send(conditional);
+  if (!response || response->ok() || is_no_such_key(*response)) return status_of(response);
+  if (Failure why = failure(*response, "delete", key); why.kind == Failure::Kind::Transient) return why;
   // Either the object has changed, or the store does not understand the condition.
-  const Outcome<std::optional<Object>> now = get(key);
-  if (now.failure || !now.value || now.value->data != seen.data) return now.failure;
+  const std::expected<std::optional<Object>, Failure> now = get(key);
+  if (!now || !*now || (*now)->data != seen.data) return status_of(now);
   return remove(key);
 }
 
@@ -250,12 +258,12 @@ Status Bucket::remove_batch(std::span<const std::string> keys) {
   batch.query = {{"delete", ""}};
   batch.headers = {{"content-md5", to_base64(runtime::md5(body))}, {"content-type", "application/xml"}};
   batch.body = body;
-  const Outcome<WebResponse> response = session_->send(batch);
-  if (response.failure) return response.failure;
-  if (response.value.ok()) {
-    const Outcome<XmlElement> root = parse_xml(response.value.body);
-    if (!root.failure && root.value.name == "DeleteResult") {
-      for (const XmlElement& error : root.value.children) {
+  const std::expected<WebResponse, Failure> response = session_->send(batch);
+  if (!response) return response.error();
+  if (response->ok()) {
+    const std::expected<XmlElement, Failure> root = parse_xml(response->body);
+    if (root && root->name == "DeleteResult") {
+      for (const XmlElement& error : root->children) {
         const std::string code = error.text_of("Code");
         if (error.name != "Error" || code == "NoSuchKey") continue;
         return Failure{aws::failure_kind(400, code), fmt::format("cannot delete `{}`: {}", url(error.text_of("Key")),
@@ -263,7 +271,7 @@ Status Bucket::remove_batch(std::span<const std::string> keys) {
       }
       return std::nullopt;
     }
-  } else if (Failure why = failure(response.value, "delete", keys.front()); why.kind == Failure::Kind::Transient) {
+  } else if (Failure why = failure(*response, "delete", keys.front()); why.kind == Failure::Kind::Transient) {
     return why;
   }
   // Not every store has DeleteObjects.

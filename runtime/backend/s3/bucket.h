@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <expected>
 #include <memory>
 #include <optional>
 #include <span>
@@ -39,19 +40,19 @@ class Bucket {
   std::string url(std::string_view key) const;
 
   // Nothing only if the store says NoSuchKey.
-  Outcome<std::optional<Object>> get(const std::string& key);
+  std::expected<std::optional<Object>, Failure> get(const std::string& key);
   // An object that must exist, in this version; empty: the current one.
-  Outcome<std::string> download(const std::string& key, const std::string& version);
+  std::expected<std::string, Failure> download(const std::string& key, const std::string& version);
   // All keys with this prefix, from all pages.
-  Outcome<std::vector<std::string>> list(const std::string& prefix);
+  std::expected<std::vector<std::string>, Failure> list(const std::string& prefix);
 
   // These return the new ETag. `headers` are added to the request.
-  Outcome<std::string> put(const std::string& key, std::string_view data, const aws::Fields& headers);
+  std::expected<std::string, Failure> put(const std::string& key, std::string_view data, const aws::Fields& headers);
   // A Conflict if the object exists. It fails on a store without conditions.
-  Outcome<std::string> create(const std::string& key, std::string_view data, const aws::Fields& headers);
+  std::expected<std::string, Failure> create(const std::string& key, std::string_view data, const aws::Fields& headers);
   // A Conflict unless the object is still `base`, which has `etag`. On a store without conditions it compares first.
-  Outcome<std::string> replace(const std::string& key, std::string_view data, const aws::Fields& headers,
-                               const std::optional<std::string>& base, const std::string& etag);
+  std::expected<std::string, Failure> replace(const std::string& key, std::string_view data, const aws::Fields& headers,
+                                              const std::optional<std::string>& base, const std::string& etag);
   // As replace(), but only on a store that proves to obey conditions. On any other it is a Conflict.
   Status replace_atomically(const std::string& key, std::string_view data, const aws::Fields& headers,
                             const Object& seen);
@@ -64,11 +65,13 @@ class Bucket {
 
  private:
   aws::Request request(std::string method, const std::string& key) const;
-  Outcome<std::optional<Object>> get_version(const std::string& key, const std::string& version);
-  Outcome<WebResponse> send_put(const std::string& key, std::string_view data, const aws::Fields& headers);
-  Outcome<WebResponse> put_if(const std::string& key, std::string_view data, aws::Fields headers,
-                              const std::string& condition, std::string_view value);
-  Outcome<std::string> etag_of(const Outcome<WebResponse>& response, const std::string& key) const;
+  std::expected<std::optional<Object>, Failure> get_version(const std::string& key, const std::string& version);
+  std::expected<WebResponse, Failure> send_put(const std::string& key, std::string_view data,
+                                               const aws::Fields& headers);
+  std::expected<WebResponse, Failure> put_if(const std::string& key, std::string_view data, aws::Fields headers,
+                                             const std::string& condition, std::string_view value);
+  std::expected<std::string, Failure> etag_of(const std::expected<WebResponse, Failure>& response,
+                                              const std::string& key) const;
   Failure failure(const WebResponse& response, std::string_view verb, std::string_view key) const;
   Status require_absent(const std::string& key);
   Status remove_batch(std::span<const std::string> keys);

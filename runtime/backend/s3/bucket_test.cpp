@@ -13,14 +13,15 @@ class CannedSession final : public aws::Session {
 
   const std::string& region() const override { return region_; }
   RetryPolicy retry_policy() const override { return {}; }
-  Outcome<WebResponse> send(const aws::Request& /*request*/) override {
+  std::expected<WebResponse, Failure> send(const aws::Request& /*request*/) override {
     ++requests;
     return WebResponse{200, {}, body_};
   }
   Failure failure(const WebResponse& response, std::string_view action) const override {
     return response.failure(action);
   }
-  Outcome<std::string> call(aws::Service /*service*/, std::string_view /*target*/, std::string_view /*body*/) override {
+  std::expected<std::string, Failure> call(aws::Service /*service*/, std::string_view /*target*/,
+                                           std::string_view /*body*/) override {
     return body_;
   }
 
@@ -59,7 +60,7 @@ TEST_CASE("s3: a listing that is not complete is a failure") {
       "<NextContinuationToken>same</NextContinuationToken></ListBucketResult>";
   for (const char* body : {"", "<html/>", "<ListBucketResult><Contents>",
                            "<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>", endless})
-    CHECK(Bucket(std::make_shared<CannedSession>(body), {"states"}).list("env:/").failure.has_value());
+    CHECK_FALSE(Bucket(std::make_shared<CannedSession>(body), {"states"}).list("env:/").has_value());
 }
 
 }  // namespace pravo::remote::s3

@@ -28,22 +28,22 @@ class SideObjects final : public SideStore {
   SideObjects(Bucket& bucket, const ClientOptions& options, const std::string& object)
       : bucket_(bucket), options_(options), prefix_(object + ".pravoc/") {}
 
-  Outcome<std::vector<std::string>> list() override {
-    Outcome<std::vector<std::string>> names = side_names(bucket_.list(prefix_), prefix_);
-    std::erase_if(names.value, [&](const std::string& name) { return is_state(name); });
+  std::expected<std::vector<std::string>, Failure> list() override {
+    std::expected<std::vector<std::string>, Failure> names = side_names(bucket_.list(prefix_), prefix_);
+    if (names) std::erase_if(*names, [&](const std::string& name) { return is_state(name); });
     return names;
   }
 
-  Outcome<std::optional<std::string>> get(const std::string& name) override {
-    Outcome<std::optional<Object>> object = bucket_.get(prefix_ + name);
-    if (object.failure) return *object.failure;
-    return object.value ? std::optional(std::move(object.value->data)) : std::nullopt;
+  std::expected<std::optional<std::string>, Failure> get(const std::string& name) override {
+    std::expected<std::optional<Object>, Failure> object = bucket_.get(prefix_ + name);
+    if (!object) return std::unexpected(object.error());
+    return *object ? std::optional(std::move((*object)->data)) : std::nullopt;
   }
 
   Status put(const std::string& name, std::string_view data) override {
     if (is_state(name))
       return aws::permanent(fmt::format("`{}` would be taken for a workspace", bucket_.url(prefix_ + name)));
-    return bucket_.put(prefix_ + name, data, options_.state_headers).failure;
+    return status_of(bucket_.put(prefix_ + name, data, options_.state_headers));
   }
 
   Status remove(std::span<const std::string> names) override {
@@ -78,32 +78,33 @@ class ObjectClient final : public Client {
 
   std::string name() const override { return bucket_.url(key_); }
 
-  Outcome<Stored> get() override {
-    Outcome<std::optional<std::string>> recorded = std::optional<std::string>();
+  std::expected<Stored, Failure> get() override {
+    std::expected<std::optional<std::string>, Failure> recorded = std::optional<std::string>();
     std::thread reader;
     if (has_table()) reader = std::thread([&] { recorded = digest_.get(); });
-    Outcome<std::optional<Object>> object = bucket_.get(key_);
+    std::expected<std::optional<Object>, Failure> object = bucket_.get(key_);
     if (reader.joinable()) reader.join();
-    if (object.failure) return *object.failure;
+    if (!object) return std::unexpected(object.error());
     // A reader, such as `terraform_remote_state` with the producer's settings, often has no access to the table.
-    if (recorded.failure && (!object.value || locks_.is_held())) return *recorded.failure;
-    if (has_table() && !recorded.failure)
-      if (Status failure = check_digest(object.value, recorded.value.value_or(""))) return *failure;
-    if (!object.value) return Stored();
-    return Stored{std::move(object.value->data), std::move(object.value->etag)};
+    if (!recorded && (!*object || locks_.is_held())) return std::unexpected(recorded.error());
+    if (has_table() && recorded)
+      if (Status failure = check_digest(*object, recorded->value_or(""))) return std::unexpected(*failure);
+    if (!*object) return Stored();
+    return Stored{std::move((*object)->data), std::move((*object)->etag)};
   }
 
-  Outcome<std::string> put(std::string_view data, const Stored& base) override {
+  std::expected<std::string, Failure> put(std::string_view data, const Stored& base) override {
     aws::Fields headers = options_.state_headers;
     if (has_table()) {
       const std::string digest = digest_of(data);
       headers[kDigestsHeader] = fmt::format("{} {}", digest, fmt::join(possible_digests(), " "));
       add_possible_digest(digest);
     }
-    Outcome<std::string> etag = bucket_.replace(key_, data, headers, base.data, base.version);
+    std::expected<std::string, Failure> etag = bucket_.replace(key_, data, headers, base.data, base.version);
     // The caller then reads the state back.
-    if (!etag.failure && etag.value.empty())
-      return Failure{Failure::Kind::Transient, fmt::format("cannot write `{}`: the answer has no ETag", name())};
+    if (etag && etag->empty())
+      return std::unexpected(
+          Failure{Failure::Kind::Transient, fmt::format("cannot write `{}`: the answer has no ETag", name())});
     return etag;
   }
 
@@ -113,9 +114,9 @@ class ObjectClient final : public Client {
     // A request that is late must not replace the digest of a newer state.
     Status failure = digest_.put_over(digest, possible_digests());
     if (failure && failure->kind == Failure::Kind::Conflict) {
-      const Outcome<std::optional<Object>> now = bucket_.get(key_);
-      if (now.failure) return now.failure;
-      if (now.value && now.value->data == data) failure = digest_.put(digest);
+      const std::expected<std::optional<Object>, Failure> now = bucket_.get(key_);
+      if (!now) return now.error();
+      if (*now && (*now)->data == data) failure = digest_.put(digest);
     }
     if (!failure) set_possible_digests({digest});
     return failure;
@@ -129,8 +130,8 @@ class ObjectClient final : public Client {
   }
 
   bool has_lock() const override { return locks_.exist(); }
-  Outcome<LockAttempt> lock(const LockInfo& info) override { return locks_.lock(info); }
-  Outcome<LockAttempt> lock_over(const LockInfo& former, const LockInfo& info) override {
+  std::expected<LockAttempt, Failure> lock(const LockInfo& info) override { return locks_.lock(info); }
+  std::expected<LockAttempt, Failure> lock_over(const LockInfo& former, const LockInfo& info) override {
     return locks_.lock(info, former);
   }
   std::vector<std::string> lasting_locks() const override {
@@ -139,9 +140,9 @@ class ObjectClient final : public Client {
     if (has_table()) out.push_back("table" + digest_of(options_.table).substr(0, 8));
     return out;
   }
-  Outcome<bool> holds_lock() override { return locks_.holds_lock(); }
+  std::expected<bool, Failure> holds_lock() override { return locks_.holds_lock(); }
   Status unlock() override { return locks_.unlock(); }
-  Outcome<std::optional<LockInfo>> holder() override { return locks_.holder(); }
+  std::expected<std::optional<LockInfo>, Failure> holder() override { return locks_.holder(); }
   Status force_unlock(const std::string& id) override { return locks_.force_unlock(id); }
   SideStore* side_store() override { return &side_; }
 

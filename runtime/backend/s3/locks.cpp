@@ -16,20 +16,20 @@ class LockObject final : public LockPlace {
   LockObject(Bucket& bucket, std::string key, aws::Fields headers)
       : bucket_(bucket), key_(std::move(key)), headers_(std::move(headers)) {}
 
-  Status create(const std::string& info) override { return bucket_.create(key_, info, headers_).failure; }
-  Outcome<std::optional<Object>> read() override { return bucket_.get(key_); }
+  Status create(const std::string& info) override { return status_of(bucket_.create(key_, info, headers_)); }
+  std::expected<std::optional<Object>, Failure> read() override { return bucket_.get(key_); }
   Status remove(const Object& seen) override { return bucket_.remove_unchanged(key_, seen); }
 
   Status replace(const Object& seen, const std::string& info, bool is_own) override {
-    return is_own ? bucket_.replace(key_, info, headers_, seen.data, seen.etag).failure
+    return is_own ? status_of(bucket_.replace(key_, info, headers_, seen.data, seen.etag))
                   : bucket_.replace_atomically(key_, info, headers_, seen);
   }
 
   // It is read first, because many stores ignore the condition of a DELETE.
   Status release(const std::string& info) override {
-    const Outcome<std::optional<Object>> seen = read();
-    if (seen.failure || !seen.value || seen.value->data != info) return seen.failure;
-    return remove(*seen.value);
+    const std::expected<std::optional<Object>, Failure> seen = read();
+    if (!seen || !*seen || (*seen)->data != info) return status_of(seen);
+    return remove(**seen);
   }
 
  private:
@@ -49,30 +49,31 @@ class LockItem final : public LockPlace {
   }
   Status release(const std::string& info) override { return item_.remove_if(info); }
 
-  Outcome<std::optional<Object>> read() override {
-    Outcome<std::optional<std::string>> info = item_.get();
-    if (info.failure) return *info.failure;
-    return info.value ? std::optional(Object{std::move(*info.value)}) : std::nullopt;
+  std::expected<std::optional<Object>, Failure> read() override {
+    std::expected<std::optional<std::string>, Failure> info = item_.get();
+    if (!info) return std::unexpected(info.error());
+    return *info ? std::optional(Object{std::move(**info)}) : std::nullopt;
   }
 
  private:
   const Item item_;
 };
 
-Outcome<LockAttempt> take(LockPlace& place, const std::string& info, const LockInfo& former, bool is_own) {
+std::expected<LockAttempt, Failure> take(LockPlace& place, const std::string& info, const LockInfo& former,
+                                         bool is_own) {
   // The holder may let go between the two requests.
   constexpr int kRounds = 3;
   for (int round = 0; round < kRounds; ++round) {
     const Status failure = place.create(info);
     if (!failure) return LockAttempt{true, {}};
-    if (failure->kind != Failure::Kind::Conflict) return *failure;
-    const Outcome<std::optional<Object>> seen = place.read();
-    if (seen.failure) return *seen.failure;
-    if (!seen.value) continue;
-    LockAttempt attempt{seen.value->data == info, runtime::parse_lock_info(seen.value->data)};
+    if (failure->kind != Failure::Kind::Conflict) return std::unexpected(*failure);
+    const std::expected<std::optional<Object>, Failure> seen = place.read();
+    if (!seen) return std::unexpected(seen.error());
+    if (!*seen) continue;
+    LockAttempt attempt{(*seen)->data == info, runtime::parse_lock_info((*seen)->data)};
     if (former.lease.empty() || attempt.holder.lease != former.lease) return attempt;
-    const Status replaced = place.replace(*seen.value, info, is_own);
-    if (replaced && replaced->kind != Failure::Kind::Conflict) return *replaced;
+    const Status replaced = place.replace(**seen, info, is_own);
+    if (replaced && replaced->kind != Failure::Kind::Conflict) return std::unexpected(*replaced);
     if (!replaced || round + 1 == kRounds) return LockAttempt{!replaced, std::move(attempt.holder)};
   }
   return LockAttempt();
@@ -96,15 +97,15 @@ std::string Locks::own_info() {
   return info_;
 }
 
-Outcome<std::vector<std::optional<Object>>> Locks::read_all() {
+std::expected<std::vector<std::optional<Object>>, Failure> Locks::read_all() {
   std::vector<std::optional<Object>> seen(places_.size());
   std::vector<Status> failures(places_.size());
   install::run_parallel(places_.size(), places_.size(), [&](size_t i) {
-    Outcome<std::optional<Object>> one = places_[i]->read();
-    seen[i] = std::move(one.value);
-    failures[i] = std::move(one.failure);
+    std::expected<std::optional<Object>, Failure> one = places_[i]->read();
+    failures[i] = status_of(one);
+    if (one) seen[i] = std::move(*one);
   });
-  if (Status failure = first_failure(failures)) return *failure;
+  if (Status failure = first_failure(failures)) return std::unexpected(*failure);
   return seen;
 }
 
@@ -116,30 +117,30 @@ Status Locks::release_first(size_t count) {
   return first_failure(failures);
 }
 
-Outcome<LockAttempt> Locks::lock(const LockInfo& info, const LockInfo& former) {
+std::expected<LockAttempt, Failure> Locks::lock(const LockInfo& info, const LockInfo& former) {
   const std::string text = runtime::format_lock_info(info, path_);
   {
     const std::lock_guard guard(mutex_);
     info_ = text;
   }
   for (size_t i = 0; i < places_.size(); ++i) {
-    Outcome<LockAttempt> attempt = take(*places_[i], text, former, former.id == info.id);
-    if (!attempt.failure && attempt.value.acquired) continue;
+    std::expected<LockAttempt, Failure> attempt = take(*places_[i], text, former, former.id == info.id);
+    if (attempt && attempt->acquired) continue;
     // After a transient failure the caller tries again or unlocks.
-    if (attempt.failure && attempt.failure->kind == Failure::Kind::Transient) return attempt;
-    if (Status failure = release_first(i)) return *failure;
+    if (!attempt && attempt.error().kind == Failure::Kind::Transient) return attempt;
+    if (Status failure = release_first(i)) return std::unexpected(*failure);
     return attempt;
   }
   held_ = true;
   return LockAttempt{true, {}};
 }
 
-Outcome<bool> Locks::holds_lock() {
+std::expected<bool, Failure> Locks::holds_lock() {
   const auto seen = read_all();
-  if (seen.failure) return *seen.failure;
+  if (!seen) return std::unexpected(seen.error());
   const std::string info = own_info();
   const bool holds =
-      std::ranges::all_of(seen.value, [&](const std::optional<Object>& one) { return one && one->data == info; });
+      std::ranges::all_of(*seen, [&](const std::optional<Object>& one) { return one && one->data == info; });
   if (!holds) held_ = false;
   return holds;
 }
@@ -149,21 +150,21 @@ Status Locks::unlock() {
   return release_first(places_.size());
 }
 
-Outcome<std::optional<LockInfo>> Locks::holder() {
+std::expected<std::optional<LockInfo>, Failure> Locks::holder() {
   const auto seen = read_all();
-  if (seen.failure) return *seen.failure;
-  for (const std::optional<Object>& one : seen.value)
+  if (!seen) return std::unexpected(seen.error());
+  for (const std::optional<Object>& one : *seen)
     if (one) return std::optional(runtime::parse_lock_info(one->data));
   return std::optional<LockInfo>();
 }
 
 Status Locks::force_unlock(const std::string& id) {
   const auto seen = read_all();
-  if (seen.failure) return seen.failure;
+  if (!seen) return seen.error();
   bool is_removed = false;
   std::string refusal = "the state is not locked";
   for (size_t i = 0; i < places_.size(); ++i) {
-    const std::optional<Object>& one = seen.value[i];
+    const std::optional<Object>& one = (*seen)[i];
     if (!one) continue;
     if (const std::string actual = runtime::parse_lock_info(one->data).id; actual != id) {
       refusal = fmt::format("the lock has the id `{}`", actual);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <expected>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -20,7 +21,7 @@ class LockPlace {
   virtual ~LockPlace() = default;
   // A Conflict if it is taken.
   virtual Status create(const std::string& info) = 0;
-  virtual Outcome<std::optional<Object>> read() = 0;
+  virtual std::expected<std::optional<Object>, Failure> read() = 0;
   // A Conflict unless it still holds what read() gave. Another run's lock is replaced only in one atomic step.
   virtual Status replace(const Object& seen, const std::string& info, bool is_own) = 0;
   // Removes what read() gave, but not a newer lock.
@@ -43,15 +44,15 @@ class Locks {
   // As far as is known without a request.
   bool is_held() const { return held_; }
 
-  Outcome<LockAttempt> lock(const LockInfo& info, const LockInfo& former = {});
-  Outcome<bool> holds_lock();
+  std::expected<LockAttempt, Failure> lock(const LockInfo& info, const LockInfo& former = {});
+  std::expected<bool, Failure> holds_lock();
   Status unlock();
-  Outcome<std::optional<LockInfo>> holder();
+  std::expected<std::optional<LockInfo>, Failure> holder();
   Status force_unlock(const std::string& id);
 
  private:
   std::string own_info();
-  Outcome<std::vector<std::optional<Object>>> read_all();
+  std::expected<std::vector<std::optional<Object>>, Failure> read_all();
   Status release_first(size_t count);
 
   const std::vector<std::unique_ptr<LockPlace>> places_;

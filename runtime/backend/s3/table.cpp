@@ -38,38 +38,38 @@ std::string Item::condition(std::string_view absent, std::span<const std::string
                      texts.empty() ? "" : fmt::format(R"(,"ExpressionAttributeValues":{{{}}})", values));
 }
 
-Outcome<std::string> Item::call(std::string_view operation, std::string_view members) const {
+std::expected<std::string, Failure> Item::call(std::string_view operation, std::string_view members) const {
   std::string body = R"({"TableName":)";
   append_json_string(body, table_, false);
   body += fmt::format(",{}}}", members);
-  Outcome<std::string> answer =
+  std::expected<std::string, Failure> answer =
       session_.call(aws::Service::DynamoDb, fmt::format("DynamoDB_20120810.{}", operation), body);
-  if (answer.failure && answer.failure->what.find("ResourceNotFoundException") != std::string::npos)
-    return aws::permanent(fmt::format("the DynamoDB table `{}` does not exist in the region `{}`",
-                                      runtime::visible_line(table_), session_.region()),
-                          "dynamodb_table");
+  if (!answer && answer.error().what.find("ResourceNotFoundException") != std::string::npos)
+    return std::unexpected(aws::permanent(fmt::format("the DynamoDB table `{}` does not exist in the region `{}`",
+                                                      runtime::visible_line(table_), session_.region()),
+                                          "dynamodb_table"));
   return answer;
 }
 
-Outcome<std::optional<std::string>> Item::get() const {
-  const Outcome<std::string> answer = call("GetItem", key() + R"(,"ConsistentRead":true)");
-  if (answer.failure) return *answer.failure;
-  const JsonView found = JsonView(answer.value)["Item"];
+std::expected<std::optional<std::string>, Failure> Item::get() const {
+  const std::expected<std::string, Failure> answer = call("GetItem", key() + R"(,"ConsistentRead":true)");
+  if (!answer) return std::unexpected(answer.error());
+  const JsonView found = JsonView(*answer)["Item"];
   if (!found["LockID"].exists()) return std::optional<std::string>();
   return std::optional(found[attribute_]["S"].text());
 }
 
-Status Item::put(std::string_view text) const { return call("PutItem", item(text)).failure; }
+Status Item::put(std::string_view text) const { return status_of(call("PutItem", item(text))); }
 
 Status Item::put_over(std::string_view text, std::span<const std::string> replaceable) const {
-  return call("PutItem", item(text) + condition("LockID", replaceable)).failure;
+  return status_of(call("PutItem", item(text) + condition("LockID", replaceable)));
 }
 
-Status Item::remove() const { return call("DeleteItem", key()).failure; }
+Status Item::remove() const { return status_of(call("DeleteItem", key())); }
 
 Status Item::remove_if(const std::string& text) const {
   // get() gives an empty text for an item without the attribute.
-  Status failure = call("DeleteItem", key() + condition(text.empty() ? attribute_ : "LockID", {&text, 1})).failure;
+  Status failure = status_of(call("DeleteItem", key() + condition(text.empty() ? attribute_ : "LockID", {&text, 1})));
   if (failure && failure->kind == Failure::Kind::Conflict) failure.reset();
   return failure;
 }

@@ -1,6 +1,7 @@
 // The DynamoDB table of locks and digests. An item has the key `LockID` and one text.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <optional>
 #include <span>
@@ -22,7 +23,7 @@ class Item {
   std::string name() const;
 
   // A consistent read. Nothing if there is no such item.
-  Outcome<std::optional<std::string>> get() const;
+  std::expected<std::optional<std::string>, Failure> get() const;
   Status put(std::string_view text) const;
   // A Conflict if the item exists with a text that is not one of `replaceable`.
   Status put_over(std::string_view text, std::span<const std::string> replaceable) const;
@@ -34,7 +35,7 @@ class Item {
   std::string key() const;
   std::string item(std::string_view text) const;
   std::string condition(std::string_view absent, std::span<const std::string> texts) const;
-  Outcome<std::string> call(std::string_view operation, std::string_view members) const;
+  std::expected<std::string, Failure> call(std::string_view operation, std::string_view members) const;
 
   aws::Session& session_;
   const std::string table_;

@@ -46,13 +46,12 @@ void set_checksums(Object& object, std::string_view content) {
 }
 
 std::optional<std::string> read_content(Call& call, const char* attribute, const std::string& path) {
-  runtime::FileError error;
-  std::optional<std::string> content = runtime::read_file(call.environment().resolve(path), error);
-  if (!content)
-    call.error(at(attribute), error.code == 0
-                                  ? fmt::format("file `{}` does not exist", path)
-                                  : fmt::format("cannot read `{}`: {}", path, runtime::error_text(error.code)));
-  return content;
+  auto content = runtime::read_file(call.environment().resolve(path));
+  if (content) return std::move(*content);
+  call.error(at(attribute), content.error().is_missing()
+                                ? fmt::format("file `{}` does not exist", path)
+                                : fmt::format("cannot read `{}`: {}", path, runtime::error_text(content.error().code)));
+  return std::nullopt;
 }
 
 // What the file is to hold. Nothing after an error.
@@ -113,7 +112,7 @@ void create_file(Change& change, bool secret) {
 }
 
 // Whether an error says that there is no such file (any more).
-bool is_missing(int code) { return code == 0 || code == ENOENT || code == ENOTDIR || code == EISDIR; }
+bool is_missing(int code) { return code == ENOENT || code == ENOTDIR || code == EISDIR; }
 
 void remove_file(Change& change) {
   const std::string path = change.prior.text("filename");
@@ -123,11 +122,11 @@ void remove_file(Change& change) {
 
 // A file with another content is not the one that was made: the next apply writes it anew.
 void read_file_again(Reading& reading) {
-  runtime::FileError error;
   const std::string path = reading.state.text("filename");
-  std::optional<std::string> content = runtime::read_file(reading.environment().resolve(path), error);
-  if (!content && !is_missing(error.code))
-    return reading.error(at("filename"), fmt::format("cannot read `{}`: {}", path, runtime::error_text(error.code)));
+  const auto content = runtime::read_file(reading.environment().resolve(path));
+  if (!content && !is_missing(content.error().code))
+    return reading.error(at("filename"),
+                         fmt::format("cannot read `{}`: {}", path, runtime::error_text(content.error().code)));
   reading.gone = !content || to_hex(digest("SHA1", *content)) != reading.state.text("id");
 }
 
@@ -139,15 +138,14 @@ void warn_of_other_file(CreateCheck& check, bool secret) {
   const std::string resolved = check.environment().resolve(path);
   if (fs::is_directory(resolved, error)) return check.error(at("filename"), fmt::format("`{}` is a directory", path));
   if (!fs::is_regular_file(resolved, error)) return;
-  runtime::FileError unread;
-  std::optional<std::string> there = runtime::read_file(resolved, unread);
+  const auto there = runtime::read_file(resolved);
   const std::vector<Object> ours = check.recorded.find("filename", check.planned["filename"]);
   for (const Object& object : ours)
     if (there && to_hex(digest("SHA1", *there)) == object.text("id")) return;
   Call quiet(*check.stop());
   const bool known = check.planned["content"].is_known() && check.planned["content_base64"].is_known() &&
                      check.planned["source"].is_known() && (secret || check.planned["sensitive_content"].is_known());
-  if (known && there && there == wanted_content(quiet, check.planned, secret)) return;
+  if (known && there && *there == wanted_content(quiet, check.planned, secret)) return;
   if (!ours.empty())
     check.warning(at("filename"), fmt::format("`{}` was modified after it was created, and will be overwritten", path),
                   "to keep the changes, copy them into the configuration");

@@ -35,21 +35,17 @@ std::string remote_output_name(std::string_view path, const Value& outputs) {
   return label && rest.empty() && outputs.find(*label) == nullptr ? std::move(*label) : std::string(path);
 }
 
-// Nothing, with a reason that quotes no value, if the text is not one JSON object.
-std::optional<Value> parse_remote_outputs(std::string_view text, std::string& why) {
+// Fails, with a reason that quotes no value, if the text is not one JSON object.
+std::expected<Value, std::string> parse_remote_outputs(std::string_view text) {
   JsonReader reader(text);
   runtime::read_members(reader, [&](std::string_view /*name*/) { reader.skip_value(); });
   if (reader.peek() != JsonReader::Token::End) reader.fail("unexpected text after the end of the document");
   if (const bool is_text = is_plain_utf8(text); !is_text || reader.failed()) {
     const auto line = std::ranges::count(text.substr(0, reader.offset()), '\n') + 1;
-    why = is_text ? fmt::format("line {}: {}", line, reader.error()) : std::string(kNotPlainUtf8);
-    return std::nullopt;
+    return std::unexpected(is_text ? fmt::format("line {}: {}", line, reader.error()) : std::string(kNotPlainUtf8));
   }
   const Result<Value> all = decode_json(text);
-  if (!all.ok()) {
-    why = "it repeats a name, or has a value that is too large or too deep";
-    return std::nullopt;
-  }
+  if (!all.ok()) return std::unexpected("it repeats a name, or has a value that is too large or too deep");
   std::vector<std::pair<Str, Value>> given;
   for (size_t i = 0; i < all->length(); ++i)
     if (!has_sensitive_wrapper(all->element(i)))
@@ -138,14 +134,16 @@ class PravoProvider final : public StateReadingProvider {
     const Value& state_path = *arguments.find("path");
     if (state_path.is_null() || state_path.as_string().empty()) return unreadable("the path of the state is empty");
     const std::filesystem::path file = std::filesystem::path(state_path.as_string()) / runtime::kOutputsFile;
-    runtime::FileError error;
-    const std::optional<std::string> text = runtime::read_file((states().directory() / file).string(), error);
-    const std::filesystem::path sealed = file.parent_path() / runtime::kEncryptedFile;
-    if (auto document = text || error.code != 0 ? std::nullopt
-                                                : runtime::read_file((states().directory() / sealed).string(), error))
-      if (const std::optional<OtherState> state = states().decode(sealed.string(), std::move(*document)))
+    auto text = runtime::read_file((states().directory() / file).string());
+    if (!text && text.error().is_missing()) {
+      const std::filesystem::path sealed = file.parent_path() / runtime::kEncryptedFile;
+      auto document = runtime::read_file((states().directory() / sealed).string());
+      if (!document)
+        text = document;
+      else if (const std::optional<OtherState> state = states().decode(sealed.string(), std::move(*document)))
         return with_outputs_of(arguments, *state);
-    if (error.code != 0) return unreadable(error.what);
+    }
+    if (!text && !text.error().is_missing()) return unreadable(text.error().what);
     if (!text)
       return unreadable(fmt::format("`{}` does not exist", file.string()),
                         "apply the other specification first, and set `state.path` to its `pravo.state` directory");
@@ -158,9 +156,8 @@ class PravoProvider final : public StateReadingProvider {
   }
 
   static provider::StateResponse with_outputs(const Value& arguments, std::string_view name, std::string_view json) {
-    std::string why;
-    std::optional<Value> outputs = parse_remote_outputs(without_byte_order_mark(json), why);
-    if (!outputs) return unreadable(fmt::format("`{}` is malformed: {}", name, why));
+    std::expected<Value, std::string> outputs = parse_remote_outputs(without_byte_order_mark(json));
+    if (!outputs) return unreadable(fmt::format("`{}` is malformed: {}", name, outputs.error()));
     std::vector<Value> members(arguments.elements().begin(), arguments.elements().end());
     members[arguments.keys().find("outputs")] = std::move(*outputs);
     provider::StateResponse response;

@@ -91,7 +91,7 @@ std::string local_state_path(const Value& config, std::string_view workspace) {
 // The same for an object and a map, and whether a setting is null or left out.
 std::string settings_key(const remote::BackendKind* kind, const Value& config, std::string_view workspace) {
   if (kind == nullptr) return local_state_path(config, workspace);
-  const Value all = remote::conform_settings(kind->settings, config).value.without_deep_marks();
+  const Value all = remote::conform_settings(kind->settings, config).value_or({}).without_deep_marks();
   return encode_typed_json(all, all.type());
 }
 
@@ -114,7 +114,7 @@ provider::Messages validate_state_location(const Value& arguments) {
         "backend", fmt::format("backend `{}` is not available", runtime::visible_line(backend.as_string())),
         fmt::format("the supported backends are {}", remote::backend_names())));
   else if (holds_settings(config))
-    if (const remote::Status failure = remote::conform_settings(kind->settings, config).failure)
+    if (const remote::Status failure = status_of(remote::conform_settings(kind->settings, config)))
       out.push_back(location_error("config", kInvalidSettings, failure->what));
   if (const Value& workspace = *arguments.find("workspace");
       workspace.kind() == ValueKind::String && workspace.as_string().empty())
@@ -177,25 +177,25 @@ OtherState OtherStates::fetch(const Location& location) {
   std::optional<std::string> document;
   if (const remote::BackendKind* kind = remote::find_backend_kind(location.backend)) {
     const auto backend = remote::configure_backend(*kind, location.settings, options_.environment);
-    if (backend.failure) return failed_read("config", kInvalidSettings, backend.failure->what);
-    if (location.workspace != kDefaultWorkspace && !backend.value->has_workspaces())
+    if (!backend) return failed_read("config", kInvalidSettings, backend.error().what);
+    if (location.workspace != kDefaultWorkspace && !(*backend)->has_workspaces())
       return failed_read("workspace", "invalid workspace",
                          fmt::format("the `{}` backend has no workspaces", location.backend));
-    const std::unique_ptr<remote::Client> client = backend.value->open(location.workspace);
-    remote::Outcome<remote::Stored> stored = remote::with_retries(backend.value->retry_policy(), [&] {
-      remote::Outcome<remote::Stored> attempt = client->get();
-      if (attempt.failure && options_.stop != nullptr && *options_.stop > 0)
-        attempt.failure->kind = remote::Failure::Kind::Permanent;
+    const std::unique_ptr<remote::Client> client = (*backend)->open(location.workspace);
+    std::expected<remote::Stored, remote::Failure> stored = remote::with_retries((*backend)->retry_policy(), [&] {
+      std::expected<remote::Stored, remote::Failure> attempt = client->get();
+      if (!attempt && options_.stop != nullptr && *options_.stop > 0)
+        attempt.error().kind = remote::Failure::Kind::Permanent;
       return attempt;
     });
-    if (stored.failure) return failed_read({}, kUnreadableState, stored.failure->what);
+    if (!stored) return failed_read({}, kUnreadableState, stored.error().what);
     name = client->name();
-    document = std::move(stored.value.data);
+    document = std::move(stored->data);
   } else {
     name = local_state_path(location.settings, location.workspace);
-    runtime::FileError error;
-    document = runtime::read_file((std::filesystem::path(options_.directory) / name).string(), error);
-    if (error.code != 0) return failed_read({}, kUnreadableState, error.what);
+    auto text = runtime::read_file_or_empty((std::filesystem::path(options_.directory) / name).string());
+    if (!text) return failed_read({}, kUnreadableState, text.error().what);
+    document = std::move(*text);
   }
   std::optional<OtherState> state;
   if (document && !document->empty()) state = decode(name, std::move(*document));

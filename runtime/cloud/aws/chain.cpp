@@ -24,7 +24,7 @@ std::string profile_label(const std::string& name) {
 
 bool has_keys(const Section& profile) { return !profile.get("aws_access_key_id").empty(); }
 
-Outcome<Credentials> keys_of(const Section& profile, const std::string& name) {
+std::expected<Credentials, Failure> keys_of(const Section& profile, const std::string& name) {
   return checked_credentials(
       {profile.get("aws_access_key_id"), profile.get("aws_secret_access_key"), profile.get("aws_session_token")}, "",
       profile_label(name));
@@ -37,45 +37,46 @@ Status CredentialChain::check(const Settings& settings) {
     return permanent("`access_key` and `secret_key` must be set together", has_id ? "access_key" : "secret_key");
   if (!settings.texts("allowed_account_ids").empty() && !settings.texts("forbidden_account_ids").empty())
     return permanent("`allowed_account_ids` and `forbidden_account_ids` cannot both be set", "forbidden_account_ids");
-  if (Status failure = configured_role(settings).failure) return failure;
-  if (Status failure = instance_url(settings, {}).failure) return failure;
-  return settings.has(kWebIdentity) ? web_identity_role(settings).failure : std::nullopt;
+  if (Status failure = status_of(configured_role(settings))) return failure;
+  if (Status failure = status_of(instance_url(settings, {}))) return failure;
+  return settings.has(kWebIdentity) ? status_of(web_identity_role(settings)) : std::nullopt;
 }
 
-Outcome<Credentials> CredentialChain::fetch() {
-  Outcome<Link> last = before_role();
-  if (const Role role = configured_role(settings_).value; role.is_set()) last = of_role(role, last);
-  if (last.failure) return *last.failure;
-  log_credentials("AWS", last.value.label);
-  Outcome<Credentials> found = cached(last.value);
-  if (!found.failure) found.failure = check_account(found.value);
+std::expected<Credentials, Failure> CredentialChain::fetch() {
+  std::expected<Link, Failure> last = before_role();
+  if (const Role role = configured_role(settings_).value_or({}); role.is_set()) last = of_role(role, last);
+  if (!last) return std::unexpected(last.error());
+  log_credentials("AWS", last->label);
+  std::expected<Credentials, Failure> found = cached(*last);
+  if (Status refusal = found ? check_account(*found) : std::nullopt) return std::unexpected(std::move(*refusal));
   return found;
 }
 
-Outcome<Credentials> CredentialChain::cached(const Link& link) const {
+std::expected<Credentials, Failure> CredentialChain::cached(const Link& link) const {
   return KeyCache::shared(settings_.environment(), link.label + link.identity).get(link.fetch);
 }
 
-Outcome<CredentialChain::Link> CredentialChain::fixed(std::string label, const Outcome<Credentials>& keys) {
-  if (keys.failure) return *keys.failure;
-  return Link{std::move(label), keys.value.access_key + ' ' + keys.value.secret_key + ' ' + keys.value.token,
-              [keys] { return keys; }};
+std::expected<CredentialChain::Link, Failure> CredentialChain::fixed(std::string label,
+                                                                     const std::expected<Credentials, Failure>& keys) {
+  if (!keys) return std::unexpected(keys.error());
+  return Link{std::move(label), keys->access_key + ' ' + keys->secret_key + ' ' + keys->token, [keys] { return keys; }};
 }
 
-Outcome<CredentialChain::Link> CredentialChain::of_role(const Role& role, const Outcome<Link>& source) const {
-  if (source.failure) return source;
-  const auto assume = [this, role, source = source.value] {
-    Outcome<Credentials> keys = cached(source);
-    if (keys.failure) return keys;
-    Outcome<Credentials> assumed = sts_.assume(role, keys.value);
-    if (!assumed.failure || assumed.failure->what.find("ExpiredToken") == std::string::npos) return assumed;
+std::expected<CredentialChain::Link, Failure> CredentialChain::of_role(
+    const Role& role, const std::expected<Link, Failure>& source) const {
+  if (!source) return source;
+  const auto assume = [this, role, source = *source] {
+    std::expected<Credentials, Failure> keys = cached(source);
+    if (!keys) return keys;
+    std::expected<Credentials, Failure> assumed = sts_.assume(role, *keys);
+    if (assumed || assumed.error().what.find("ExpiredToken") == std::string::npos) return assumed;
     // A program need not say when its keys expire.
-    KeyCache::reject_shared(keys.value);
+    KeyCache::reject_shared(*keys);
     keys = cached(source);
-    return keys.failure ? keys : sts_.assume(role, keys.value);
+    return !keys ? keys : sts_.assume(role, *keys);
   };
-  return Link{fmt::format("{}, then the role {}", source.value.label, role.parameters.at("RoleArn")),
-              source.value.identity + sts_.transport.url_of(Service::Sts, sts_.region) + encode_query(role.parameters),
+  return Link{fmt::format("{}, then the role {}", source->label, role.parameters.at("RoleArn")),
+              source->identity + sts_.transport.url_of(Service::Sts, sts_.region) + encode_query(role.parameters),
               assume};
 }
 
@@ -86,26 +87,26 @@ CredentialChain::Link CredentialChain::of_web_identity(const Role& role) const {
           [this, role] { return sts_.assume_with_web_identity(role, settings_.environment()); }};
 }
 
-Outcome<CredentialChain::Link> CredentialChain::before_role() {
+std::expected<CredentialChain::Link, Failure> CredentialChain::before_role() {
   const bool has_web_identity = settings_.has(kWebIdentity);
   if (!settings_.text("access_key").empty())
     return fixed("the arguments",
                  Credentials{settings_.text("access_key"), settings_.text("secret_key"), settings_.text("token")});
   // A profile in the block takes precedence over the environment.
   if (has_web_identity || settings_.text("profile").empty()) {
-    if (Outcome<Link> keys = of_environment(); !has_web_identity && !keys.failure) return keys;
-    const Outcome<Role> role = web_identity_role(settings_);
-    if (role.failure) return *role.failure;
-    if (role.value.is_set()) return of_web_identity(role.value);
+    if (std::expected<Link, Failure> keys = of_environment(); !has_web_identity && keys) return keys;
+    const std::expected<Role, Failure> role = web_identity_role(settings_);
+    if (!role) return std::unexpected(role.error());
+    if (role->is_set()) return of_web_identity(*role);
   }
-  const Outcome<Profiles> profiles = Profiles::load(settings_);
-  if (profiles.failure) return *profiles.failure;
+  const std::expected<Profiles, Failure> profiles = Profiles::load(settings_);
+  if (!profiles) return std::unexpected(profiles.error());
   const std::string name = selected_profile(settings_);
-  if (name.empty() && profiles.value.find("profile", "default") == nullptr) return of_machine({});
-  return of_profile(profiles.value, name.empty() ? "default" : name, {});
+  if (name.empty() && profiles->find("profile", "default") == nullptr) return of_machine({});
+  return of_profile(*profiles, name.empty() ? "default" : name, {});
 }
 
-Outcome<CredentialChain::Link> CredentialChain::of_environment() const {
+std::expected<CredentialChain::Link, Failure> CredentialChain::of_environment() const {
   const Environment& environment = settings_.environment();
   return fixed("the environment",
                checked_credentials({environment.get("AWS_ACCESS_KEY_ID", environment.get("AWS_ACCESS_KEY")),
@@ -115,31 +116,33 @@ Outcome<CredentialChain::Link> CredentialChain::of_environment() const {
 }
 
 // `path` has the profiles whose `source_profile` has led here.
-Outcome<CredentialChain::Link> CredentialChain::of_profile(const Profiles& profiles, const std::string& name,
-                                                           std::vector<std::string> path) {
+std::expected<CredentialChain::Link, Failure> CredentialChain::of_profile(const Profiles& profiles,
+                                                                          const std::string& name,
+                                                                          std::vector<std::string> path) {
   const Section* profile = profiles.find("profile", name);
-  if (profile == nullptr) return permanent(profile_label(name) + " is not defined");
+  if (profile == nullptr) return std::unexpected(permanent(profile_label(name) + " is not defined"));
   // A source gives its keys rather than its role, so a profile can be its own source.
   if (!path.empty() && has_keys(*profile)) return fixed(profile_label(name), keys_of(*profile, name));
   const bool is_cycle = std::ranges::count(path, name) > 0;
   path.push_back(name);
   if (is_cycle)
-    return permanent(runtime::visible_line(
-        fmt::format("the `source_profile` settings of AWS profiles form a cycle: {}", fmt::join(path, " -> "))));
+    return std::unexpected(permanent(runtime::visible_line(
+        fmt::format("the `source_profile` settings of AWS profiles form a cycle: {}", fmt::join(path, " -> ")))));
   const Role role = profile_role(*profile);
   if (!role.is_set()) return of_profile_source(profiles, *profile, path);
   if (!profile->get("mfa_serial").empty())
-    return permanent(fmt::format(
+    return std::unexpected(permanent(fmt::format(
         "{} has `mfa_serial`, but pravoc cannot ask for a code; use `aws configure export-credentials` to get keys",
-        profile_label(name)));
+        profile_label(name))));
   if (!profile->get("source_profile").empty() && !profile->get("credential_source").empty())
-    return permanent(profile_label(name) + " has both `source_profile` and `credential_source`");
+    return std::unexpected(permanent(profile_label(name) + " has both `source_profile` and `credential_source`"));
   if (!role.token_file.empty()) return of_web_identity(role);
   return of_role(role, of_profile_source(profiles, *profile, path));
 }
 
-Outcome<CredentialChain::Link> CredentialChain::of_profile_source(const Profiles& profiles, const Section& profile,
-                                                                  const std::vector<std::string>& path) {
+std::expected<CredentialChain::Link, Failure> CredentialChain::of_profile_source(const Profiles& profiles,
+                                                                                 const Section& profile,
+                                                                                 const std::vector<std::string>& path) {
   const std::string& name = path.back();
   if (const std::string source = profile.get("source_profile"); !source.empty())
     return of_profile(profiles, source, path);
@@ -159,57 +162,60 @@ Outcome<CredentialChain::Link> CredentialChain::of_profile_source(const Profiles
   if (const std::string session = profile.get("login_session"); !session.empty())
     return Link{"`aws login` for " + profile_label(name), session,
                 [=] { return login_credentials(session, name, environment); }};
-  if (path.size() > 1) return permanent(profile_label(name) + " is a `source_profile`, but has no credentials");
+  if (path.size() > 1)
+    return std::unexpected(permanent(profile_label(name) + " is a `source_profile`, but has no credentials"));
   return of_machine(profile);
 }
 
-Outcome<CredentialChain::Link> CredentialChain::of_named_source(const Section& profile, const std::string& name) {
+std::expected<CredentialChain::Link, Failure> CredentialChain::of_named_source(const Section& profile,
+                                                                               const std::string& name) {
   const std::string source = profile.get("credential_source");
   if (source == "Environment") return of_environment();
   if (source == "Ec2InstanceMetadata") return of_instance(profile);
   if (source != "EcsContainer")
-    return permanent(
+    return std::unexpected(permanent(
         fmt::format("the `credential_source` of {} must be `Environment`, `Ec2InstanceMetadata` or `EcsContainer`",
-                    profile_label(name)));
-  const Outcome<std::string> url = container_url(settings_.environment());
-  if (url.failure) return *url.failure;
-  if (url.value.empty()) return permanent(profile_label(name) + " needs a container's credentials, but there are none");
+                    profile_label(name))));
+  const std::expected<std::string, Failure> url = container_url(settings_.environment());
+  if (!url) return std::unexpected(url.error());
+  if (url->empty())
+    return std::unexpected(permanent(profile_label(name) + " needs a container's credentials, but there are none"));
   return of_machine(profile);
 }
 
-Outcome<CredentialChain::Link> CredentialChain::of_machine(const Section& profile) {
-  const Outcome<std::string> url = container_url(settings_.environment());
-  if (url.failure) return *url.failure;
-  if (url.value.empty()) return of_instance(profile);
-  return Link{"the role of the container", url.value,
-              [this, url] { return container_credentials(url.value, settings_.environment()); }};
+std::expected<CredentialChain::Link, Failure> CredentialChain::of_machine(const Section& profile) {
+  const std::expected<std::string, Failure> url = container_url(settings_.environment());
+  if (!url) return std::unexpected(url.error());
+  if (url->empty()) return of_instance(profile);
+  return Link{"the role of the container", *url,
+              [this, url] { return container_credentials(*url, settings_.environment()); }};
 }
 
-Outcome<CredentialChain::Link> CredentialChain::of_instance(const Section& profile) {
-  const Outcome<std::string> url = instance_url(settings_, profile);
-  if (url.failure) return *url.failure;
-  if (url.value.empty()) return permanent(std::string(kNoCredentials));
+std::expected<CredentialChain::Link, Failure> CredentialChain::of_instance(const Section& profile) {
+  const std::expected<std::string, Failure> url = instance_url(settings_, profile);
+  if (!url) return std::unexpected(url.error());
+  if (url->empty()) return std::unexpected(permanent(std::string(kNoCredentials)));
   const auto ask = [this, url] {
-    Outcome<Credentials> found = instance_credentials(url.value, settings_.environment(), is_instance_);
+    std::expected<Credentials, Failure> found = instance_credentials(*url, settings_.environment(), is_instance_);
     // On a machine that is no instance, retries would only delay this error.
-    if (found.failure && !(is_instance_ && found.failure->kind == Failure::Kind::Transient))
-      found.failure = permanent(fmt::format("{} ({})", kNoCredentials, found.failure->what));
+    if (!found && !(is_instance_ && found.error().kind == Failure::Kind::Transient))
+      found.error() = permanent(fmt::format("{} ({})", kNoCredentials, found.error().what));
     return found;
   };
-  return Link{"the role of the instance", url.value, ask};
+  return Link{"the role of the instance", *url, ask};
 }
 
 Status CredentialChain::check_account(const Credentials& credentials) const {
   const std::vector<std::string> allowed = settings_.texts("allowed_account_ids");
   const std::vector<std::string> forbidden = settings_.texts("forbidden_account_ids");
   if (allowed.empty() && forbidden.empty()) return std::nullopt;
-  const Outcome<std::string> account = sts_.account_of(credentials);
-  if (account.failure) return account.failure;
-  if (std::ranges::count(forbidden, account.value) > 0)
-    return permanent(fmt::format("the AWS account {} is in `forbidden_account_ids`", account.value),
+  const std::expected<std::string, Failure> account = sts_.account_of(credentials);
+  if (!account) return account.error();
+  if (std::ranges::count(forbidden, *account) > 0)
+    return permanent(fmt::format("the AWS account {} is in `forbidden_account_ids`", *account),
                      "forbidden_account_ids");
-  if (!allowed.empty() && std::ranges::count(allowed, account.value) == 0)
-    return permanent(fmt::format("the AWS account {} is not in `allowed_account_ids`", account.value),
+  if (!allowed.empty() && std::ranges::count(allowed, *account) == 0)
+    return permanent(fmt::format("the AWS account {} is not in `allowed_account_ids`", *account),
                      "allowed_account_ids");
   return std::nullopt;
 }

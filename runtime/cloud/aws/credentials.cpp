@@ -28,16 +28,18 @@ std::optional<int64_t> parse_time(std::string_view text) {
   return seconds - parts.tm_gmtoff;
 }
 
-Outcome<Credentials> checked_credentials(Credentials keys, std::string_view expiration, std::string_view source) {
+std::expected<Credentials, Failure> checked_credentials(Credentials keys, std::string_view expiration,
+                                                        std::string_view source) {
   if (keys.access_key.empty() || keys.secret_key.empty())
-    return permanent(fmt::format("{} did not give both an access key and a secret key", source));
+    return std::unexpected(permanent(fmt::format("{} did not give both an access key and a secret key", source)));
   if (expiration.empty()) return keys;
   keys.expires = parse_time(expiration);
-  if (!keys.expires) return permanent(fmt::format("{} gave a malformed expiration time", source));
+  if (!keys.expires) return std::unexpected(permanent(fmt::format("{} gave a malformed expiration time", source)));
   return keys;
 }
 
-Outcome<Credentials> parse_credentials(std::string_view json, std::string_view token_name, std::string_view source) {
+std::expected<Credentials, Failure> parse_credentials(std::string_view json, std::string_view token_name,
+                                                      std::string_view source) {
   const JsonView keys(json);
   return checked_credentials({keys["AccessKeyId"].text(), keys["SecretAccessKey"].text(), keys[token_name].text()},
                              keys["Expiration"].text(), source);

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,9 +26,11 @@ int64_t seconds_now();
 std::optional<int64_t> parse_time(std::string_view text);
 
 // Fails, naming `source`, if a key is missing or `expiration` is neither empty nor a time.
-Outcome<Credentials> checked_credentials(Credentials keys, std::string_view expiration, std::string_view source);
+std::expected<Credentials, Failure> checked_credentials(Credentials keys, std::string_view expiration,
+                                                        std::string_view source);
 // Of the JSON object that processes and metadata services give. They differ in the name of the token.
-Outcome<Credentials> parse_credentials(std::string_view json, std::string_view token_name, std::string_view source);
+std::expected<Credentials, Failure> parse_credentials(std::string_view json, std::string_view token_name,
+                                                      std::string_view source);
 
 using KeyCache = CredentialCache<Credentials>;
 

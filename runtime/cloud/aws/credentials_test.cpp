@@ -17,38 +17,38 @@ TEST_CASE("aws: credentials are renewed early, and outlast an outage of their so
   int64_t now = 1000;
   int fetches = 0;
   bool is_down = false;
-  const auto fetch = [&]() -> Outcome<Credentials> {
+  const auto fetch = [&]() -> std::expected<Credentials, Failure> {
     ++fetches;
-    if (is_down) return Failure{Failure::Kind::Transient, "down"};
+    if (is_down) return std::unexpected(Failure{Failure::Kind::Transient, "down"});
     return Credentials{std::to_string(fetches), "secret", "token", now + 3600};
   };
   KeyCache cache([&] { return now; });
-  const Credentials first = cache.get(fetch).value;
+  const Credentials first = *cache.get(fetch);
   now += 3299;
-  CHECK(cache.get(fetch).value == first);
+  CHECK(cache.get(fetch).value() == first);
   now += 1;
-  const Credentials second = cache.get(fetch).value;
+  const Credentials second = *cache.get(fetch);
   CHECK(second.access_key == "2");
 
   cache.reject(first);
-  CHECK(cache.get(fetch).value == second);
+  CHECK(cache.get(fetch).value() == second);
   cache.reject(second);
-  CHECK(cache.get(fetch).value.access_key == "3");
+  CHECK(cache.get(fetch).value().access_key == "3");
 
   is_down = true;
   now += 3400;
-  CHECK(cache.get(fetch).value.access_key == "3");
-  CHECK(cache.get(fetch).value.access_key == "3");
+  CHECK(cache.get(fetch).value().access_key == "3");
+  CHECK(cache.get(fetch).value().access_key == "3");
   CHECK(fetches == 4);
   now += 200;
-  CHECK(cache.get(fetch).failure.has_value());
+  CHECK_FALSE(cache.get(fetch).has_value());
   is_down = false;
-  CHECK(!cache.get(fetch).failure);
+  CHECK(cache.get(fetch).has_value());
 }
 
 TEST_CASE("aws: a container's token goes over plain HTTP only to a local agent") {
   const auto is_accepted = [](const std::string& url) {
-    return !container_url(Environment({"AWS_CONTAINER_CREDENTIALS_FULL_URI=" + url}, ".")).failure;
+    return container_url(Environment({"AWS_CONTAINER_CREDENTIALS_FULL_URI=" + url}, ".")).has_value();
   };
   for (const char* url : {"http://127.0.0.1:80/a?b", "http://localhost/a", "https://host.invalid/a"})
     CHECK(is_accepted(url));

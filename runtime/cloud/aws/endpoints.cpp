@@ -88,7 +88,8 @@ std::optional<Address> parse_address(std::string_view url) {
 
 std::string_view signing_name(Service service) { return names_of(service).id; }
 
-Outcome<Endpoints> Endpoints::configure(const Settings& settings, const Profiles& profiles, const Section& profile) {
+std::expected<Endpoints, Failure> Endpoints::configure(const Settings& settings, const Profiles& profiles,
+                                                       const Section& profile) {
   Endpoints out;
   out.fips_ = settings.flag("use_fips_endpoint", {"AWS_USE_FIPS_ENDPOINT"}, is_true(profile.get("use_fips_endpoint")));
   out.dual_stack_ = settings.flag("use_dualstack_endpoint", {"AWS_USE_DUALSTACK_ENDPOINT"},
@@ -97,14 +98,15 @@ Outcome<Endpoints> Endpoints::configure(const Settings& settings, const Profiles
   const Section* services = profiles.find("services", profile.get("services"));
   for (const ServiceNames& names : kServices) {
     if (!settings.text(names.older_setting).empty() && !settings.nested("endpoints").text(names.id).empty())
-      return permanent(fmt::format("`{}` and `endpoints.{}` cannot both be set", names.older_setting, names.id),
-                       std::string(names.older_setting));
+      return std::unexpected(
+          permanent(fmt::format("`{}` and `endpoints.{}` cannot both be set", names.older_setting, names.id),
+                    std::string(names.older_setting)));
     const std::string url = custom_endpoint(names, settings, services, profile);
     if (url.empty()) continue;
     std::optional<Address> address = parse_address(url);
     if (!address)
-      return permanent(fmt::format("the endpoint of `{}` must be an HTTP URL without user info or a query", names.id),
-                       "endpoints");
+      return std::unexpected(permanent(
+          fmt::format("the endpoint of `{}` must be an HTTP URL without user info or a query", names.id), "endpoints"));
     out.custom_.emplace(names.service, std::move(*address));
   }
   return out;

@@ -1,6 +1,7 @@
 // Where the requests to a service go.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <optional>
 #include <string>
@@ -27,7 +28,8 @@ std::string_view signing_name(Service service);
 
 class Endpoints {
  public:
-  static Outcome<Endpoints> configure(const Settings& settings, const Profiles& profiles, const Section& profile);
+  static std::expected<Endpoints, Failure> configure(const Settings& settings, const Profiles& profiles,
+                                                     const Section& profile);
 
   // `region` is a valid part of a host name.
   Address of(Service service, std::string_view region, std::string_view bucket = {}) const;

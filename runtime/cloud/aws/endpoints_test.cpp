@@ -6,7 +6,7 @@ namespace pravo::remote::aws {
 
 namespace {
 
-Outcome<Endpoints> endpoints_with(std::vector<std::string> variables) {
+std::expected<Endpoints, Failure> endpoints_with(std::vector<std::string> variables) {
   return Endpoints::configure(Settings(Value(), Environment(std::move(variables), ".")), {}, {});
 }
 
@@ -14,10 +14,10 @@ Outcome<Endpoints> endpoints_with(std::vector<std::string> variables) {
 
 // The expected hosts are those of botocore's endpoint rules.
 TEST_CASE("aws: the endpoints of partitions, FIPS and dual stack") {
-  const Endpoints plain = endpoints_with({}).value;
-  const Endpoints fips = endpoints_with({"AWS_USE_FIPS_ENDPOINT=true"}).value;
-  const Endpoints dual = endpoints_with({"AWS_USE_DUALSTACK_ENDPOINT=true"}).value;
-  const Endpoints both = endpoints_with({"AWS_USE_FIPS_ENDPOINT=true", "AWS_USE_DUALSTACK_ENDPOINT=true"}).value;
+  const Endpoints plain = *endpoints_with({});
+  const Endpoints fips = *endpoints_with({"AWS_USE_FIPS_ENDPOINT=true"});
+  const Endpoints dual = *endpoints_with({"AWS_USE_DUALSTACK_ENDPOINT=true"});
+  const Endpoints both = *endpoints_with({"AWS_USE_FIPS_ENDPOINT=true", "AWS_USE_DUALSTACK_ENDPOINT=true"});
   CHECK(plain.of(Service::S3, "eusc-de-east-1").host == "s3.eusc-de-east-1.amazonaws.eu");
   CHECK(plain.of(Service::Sso, "eu-west-1").host == "portal.sso.eu-west-1.amazonaws.com");
   CHECK(fips.of(Service::SsoOidc, "eu-west-1").host == "oidc-fips.eu-west-1.amazonaws.com");
@@ -30,7 +30,7 @@ TEST_CASE("aws: the endpoints of partitions, FIPS and dual stack") {
 }
 
 TEST_CASE("aws: a bucket is part of the host name where it can be") {
-  const Endpoints plain = endpoints_with({}).value;
+  const Endpoints plain = *endpoints_with({});
   CHECK(plain.of(Service::S3, "eu-west-1", "states").url() == "https://states.s3.eu-west-1.amazonaws.com");
   CHECK(plain.of(Service::S3, "eu-west-1", "my.states").url() == "https://s3.eu-west-1.amazonaws.com/my.states");
   CHECK(plain.of(Service::S3, "eu-west-1", "States").url() == "https://s3.eu-west-1.amazonaws.com/States");
@@ -38,11 +38,11 @@ TEST_CASE("aws: a bucket is part of the host name where it can be") {
 
 TEST_CASE("aws: custom endpoints") {
   const Endpoints custom =
-      endpoints_with({"AWS_ENDPOINT_URL=all.invalid:443", "AWS_S3_ENDPOINT=http://127.0.0.1:9000/base/"}).value;
+      *endpoints_with({"AWS_ENDPOINT_URL=all.invalid:443", "AWS_S3_ENDPOINT=http://127.0.0.1:9000/base/"});
   CHECK(custom.of(Service::S3, "auto", "states").url() == "http://127.0.0.1:9000/base/states");
   CHECK(custom.of(Service::Kms, "auto").url() == "https://all.invalid");
-  CHECK(endpoints_with({"AWS_ENDPOINT_URL=https://user:password@all.invalid"}).failure.has_value());
-  CHECK(endpoints_with({"AWS_ENDPOINT_URL=ftp://all.invalid"}).failure.has_value());
+  CHECK_FALSE(endpoints_with({"AWS_ENDPOINT_URL=https://user:password@all.invalid"}).has_value());
+  CHECK_FALSE(endpoints_with({"AWS_ENDPOINT_URL=ftp://all.invalid"}).has_value());
 }
 
 }  // namespace pravo::remote::aws

@@ -44,15 +44,15 @@ std::string Section::get(const std::string& name) const {
   return found == values.end() ? std::string() : found->second;
 }
 
-Outcome<Profiles> Profiles::load(const Settings& settings) {
+std::expected<Profiles, Failure> Profiles::load(const Settings& settings) {
   Profiles profiles;
   for (const bool is_config : {true, false})
     for (const std::string& path : shared_files(settings, is_config)) {
-      runtime::FileError error;
-      const auto text = runtime::read_file(expand_path(path, settings.environment()), error);
+      const auto text = runtime::read_file_or_empty(expand_path(path, settings.environment()));
+      const runtime::FileError error = text.error_or({});
       // A container often runs as a user who cannot enter its HOME.
       const bool is_closed_home = error.code == EACCES && path.starts_with("~/.aws/");
-      if (error.code != 0 && error.code != ENOTDIR && !is_closed_home) return permanent(error.what);
+      if (error.code != 0 && error.code != ENOTDIR && !is_closed_home) return std::unexpected(permanent(error.what));
       profiles.add(text.value_or(""), is_config);
     }
   return profiles;
@@ -124,12 +124,12 @@ std::string expand_path(std::string_view path, const Environment& environment) {
   return environment.resolve(out + rest.str());
 }
 
-Outcome<std::string> read_named_file(std::string_view path, std::string_view what, const Environment& environment) {
-  runtime::FileError error;
-  std::optional<std::string> text = runtime::read_file(expand_path(path, environment), error);
+std::expected<std::string, Failure> read_named_file(std::string_view path, std::string_view what,
+                                                    const Environment& environment) {
+  auto text = runtime::read_file(expand_path(path, environment));
   if (text) return std::move(*text);
   // The path is not quoted: it may be the secret itself, in the wrong argument.
-  return permanent(fmt::format("cannot read {}: {}", what, runtime::error_text(error.code == 0 ? ENOENT : error.code)));
+  return std::unexpected(permanent(fmt::format("cannot read {}: {}", what, runtime::error_text(text.error().code))));
 }
 
 }  // namespace pravo::remote::aws

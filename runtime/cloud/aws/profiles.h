@@ -1,6 +1,7 @@
 // The shared files `~/.aws/config` and `~/.aws/credentials`.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <string>
 #include <string_view>
@@ -19,7 +20,7 @@ struct Section {
 class Profiles {
  public:
   // Reads the files that the settings or the environment name. One that does not exist is skipped.
-  static Outcome<Profiles> load(const Settings& settings);
+  static std::expected<Profiles, Failure> load(const Settings& settings);
 
   // What is added later takes precedence.
   void add(std::string_view text, bool is_config);
@@ -36,6 +37,7 @@ std::string selected_profile(const Settings& settings);
 // Replaces a leading `~`, `$NAME` and `${NAME}`, and resolves the result in the run's directory.
 std::string expand_path(std::string_view path, const Environment& environment);
 // The contents of a file that has to exist. `what` names it in a failure.
-Outcome<std::string> read_named_file(std::string_view path, std::string_view what, const Environment& environment);
+std::expected<std::string, Failure> read_named_file(std::string_view path, std::string_view what,
+                                                    const Environment& environment);
 
 }  // namespace pravo::remote::aws

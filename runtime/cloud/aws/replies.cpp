@@ -29,9 +29,9 @@ ServiceError parse_json_error(const WebResponse& response) {
 }
 
 ServiceError parse_xml_error(const WebResponse& response) {
-  const Outcome<XmlElement> root = parse_xml(response.body);
-  if (root.failure) return {};
-  const XmlElement* error = root.value.name == "Error" ? &root.value : root.value.child("Error");
+  const std::expected<XmlElement, Failure> root = parse_xml(response.body);
+  if (!root) return {};
+  const XmlElement* error = root->name == "Error" ? &*root : root->child("Error");
   if (error == nullptr) return {};
   return {error->text_of("Code"), error->text_of("Message"), error->text_of("Region")};
 }

@@ -36,20 +36,20 @@ class SigningSession final : public Session {
   bool is_amazon_s3() const override { return transport_.url_of(Service::S3, region_).ends_with(".amazonaws.com"); }
   RetryPolicy retry_policy() const override { return retries_; }
 
-  Outcome<WebResponse> send(const Request& request) override {
-    const Outcome<Credentials> used = credentials();
-    if (used.failure) return *used.failure;
-    Outcome<WebResponse> response = transport_.send(request, region_, &used.value);
-    if (response.failure || (response.value.status != 400 && response.value.status != 403) ||
-        !means_expired(parse_error(response.value).code))
+  std::expected<WebResponse, Failure> send(const Request& request) override {
+    const std::expected<Credentials, Failure> used = credentials();
+    if (!used) return std::unexpected(used.error());
+    std::expected<WebResponse, Failure> response = transport_.send(request, region_, &*used);
+    if (!response || (response->status != 400 && response->status != 403) ||
+        !means_expired(parse_error(*response).code))
       return response;
     // The request was refused, so it is safe to repeat.
-    KeyCache::reject_shared(used.value);
-    credentials_.reject(used.value);
-    const Outcome<Credentials> renewed = credentials();
-    if (renewed.failure) return *renewed.failure;
-    if (renewed.value == used.value) return response;
-    return transport_.send(request, region_, &renewed.value);
+    KeyCache::reject_shared(*used);
+    credentials_.reject(*used);
+    const std::expected<Credentials, Failure> renewed = credentials();
+    if (!renewed) return std::unexpected(renewed.error());
+    if (*renewed == *used) return response;
+    return transport_.send(request, region_, &*renewed);
   }
 
   Failure failure(const WebResponse& response, std::string_view action) const override {
@@ -60,32 +60,34 @@ class SigningSession final : public Session {
         "region");
   }
 
-  Outcome<std::string> call(Service service, std::string_view target, std::string_view body) override {
+  std::expected<std::string, Failure> call(Service service, std::string_view target, std::string_view body) override {
     const char* type = service == Service::DynamoDb ? "application/x-amz-json-1.0" : "application/x-amz-json-1.1";
-    Outcome<WebResponse> response = send({.service = service,
-                                          .method = "POST",
-                                          .headers = {{"content-type", type}, {"x-amz-target", std::string(target)}},
-                                          .body = body});
-    if (response.failure) return *response.failure;
+    std::expected<WebResponse, Failure> response =
+        send({.service = service,
+              .method = "POST",
+              .headers = {{"content-type", type}, {"x-amz-target", std::string(target)}},
+              .body = body});
+    if (!response) return std::unexpected(response.error());
     const std::string action = fmt::format("call {}:{}", signing_name(service), target.substr(target.find('.') + 1));
-    if (!response.value.ok()) return transport_.failure(response.value, action);
-    if (!JsonView(response.value.body).is_object())
-      return Failure{Failure::Kind::Transient, fmt::format("cannot {}: the answer is not a JSON object", action)};
-    return std::move(response.value.body);
+    if (!response->ok()) return std::unexpected(transport_.failure(*response, action));
+    if (!JsonView(response->body).is_object())
+      return std::unexpected(
+          Failure{Failure::Kind::Transient, fmt::format("cannot {}: the answer is not a JSON object", action)});
+    return std::move(response->body);
   }
 
  private:
-  Outcome<Credentials> credentials() {
+  std::expected<Credentials, Failure> credentials() {
     return credentials_.get([this] { return fetch_credentials(); });
   }
 
   // A signature discloses no secret key and is valid only for its host, but a token travels as it is.
-  Outcome<Credentials> fetch_credentials() {
-    Outcome<Credentials> keys = chain_.fetch();
-    if (may_send_token_ || keys.value.token.empty()) return keys;
-    return permanent(
+  std::expected<Credentials, Failure> fetch_credentials() {
+    std::expected<Credentials, Failure> keys = chain_.fetch();
+    if (!keys || may_send_token_ || keys->token.empty()) return keys;
+    return std::unexpected(permanent(
         "temporary AWS credentials are not sent to another store; if they are meant for it, set AWS_ENDPOINT_URL_S3 to "
-        "its URL, or else name its profile with `?aws_profile=`");
+        "its URL, or else name its profile with `?aws_profile=`"));
   }
 
   const std::string region_;
@@ -107,20 +109,21 @@ Status check_region(const Settings& settings, const std::string& region, const s
                    argument);
 }
 
-Outcome<RetryPolicy> configured_retries(const Settings& settings) {
+std::expected<RetryPolicy, Failure> configured_retries(const Settings& settings) {
   constexpr int64_t kMostRetries = 1000;
   if (const std::string mode = settings.text("retry_mode"); !mode.empty() && mode != "standard" && mode != "adaptive")
-    return permanent("`retry_mode` must be `standard` or `adaptive`", "retry_mode");
+    return std::unexpected(permanent("`retry_mode` must be `standard` or `adaptive`", "retry_mode"));
   RetryPolicy policy;
   if (!settings.has("max_retries")) return policy;
   const int64_t retries = settings.number("max_retries").value_or(-1);
-  if (retries < 0) return permanent("`max_retries` must be a whole number that is not negative", "max_retries");
+  if (retries < 0)
+    return std::unexpected(permanent("`max_retries` must be a whole number that is not negative", "max_retries"));
   policy.attempts = static_cast<unsigned>(std::min(retries, kMostRetries)) + 1;
   policy.is_strict = true;
   return policy;
 }
 
-Outcome<WebOptions> configured_web(const Settings& settings, const Section& profile) {
+std::expected<WebOptions, Failure> configured_web(const Settings& settings, const Section& profile) {
   WebOptions web{settings.environment()};
   web.logs_paths = true;
   web.verify = !settings.flag("insecure");
@@ -130,48 +133,51 @@ Outcome<WebOptions> configured_web(const Settings& settings, const Section& prof
   std::string bundle = settings.text("custom_ca_bundle", {"AWS_CA_BUNDLE"});
   if (bundle.empty()) bundle = profile.get("ca_bundle");
   if (bundle.empty()) return web;
-  Outcome<std::string> pem = read_named_file(bundle, "the CA bundle", settings.environment());
-  if (pem.failure) return permanent(pem.failure->what, "custom_ca_bundle");
-  if (pem.value.find("-----BEGIN ") == std::string::npos)
-    return permanent("the CA bundle holds no certificate in PEM", "custom_ca_bundle");
-  web.authorities = std::move(pem.value);
+  std::expected<std::string, Failure> pem = read_named_file(bundle, "the CA bundle", settings.environment());
+  if (!pem) return std::unexpected(permanent(pem.error().what, "custom_ca_bundle"));
+  if (pem->find("-----BEGIN ") == std::string::npos)
+    return std::unexpected(permanent("the CA bundle holds no certificate in PEM", "custom_ca_bundle"));
+  web.authorities = std::move(*pem);
   return web;
 }
 
 }  // namespace
 
-Outcome<std::shared_ptr<Session>> open_session(const Settings& settings) { return open_store_session(settings, ""); }
+std::expected<std::shared_ptr<Session>, Failure> open_session(const Settings& settings) {
+  return open_store_session(settings, "");
+}
 
-Outcome<std::shared_ptr<Session>> open_store_session(const Settings& settings, const std::string& url) {
-  if (Status failure = CredentialChain::check(settings)) return *failure;
-  const Outcome<Profiles> profiles = Profiles::load(settings);
-  if (profiles.failure) return *profiles.failure;
+std::expected<std::shared_ptr<Session>, Failure> open_store_session(const Settings& settings, const std::string& url) {
+  if (Status failure = CredentialChain::check(settings)) return std::unexpected(*failure);
+  const std::expected<Profiles, Failure> profiles = Profiles::load(settings);
+  if (!profiles) return std::unexpected(profiles.error());
   const std::string name = selected_profile(settings);
-  const Section* found = profiles.value.find("profile", name.empty() ? "default" : name);
+  const Section* found = profiles->find("profile", name.empty() ? "default" : name);
   const Section profile = found == nullptr ? Section() : *found;
 
   std::string region = settings.text("region", {"AWS_REGION", "AWS_DEFAULT_REGION"});
   if (region.empty()) region = profile.get("region");
-  if (region.empty()) return permanent("`region` is required, unless AWS_REGION or the profile gives one", "region");
+  if (region.empty())
+    return std::unexpected(permanent("`region` is required, unless AWS_REGION or the profile gives one", "region"));
   std::string sts_region = settings.text("sts_region");
   if (sts_region.empty()) sts_region = region;
-  Outcome<RetryPolicy> retries = configured_retries(settings);
-  Outcome<Endpoints> endpoints = Endpoints::configure(settings, profiles.value, profile);
-  Outcome<WebOptions> web = configured_web(settings, profile);
+  std::expected<RetryPolicy, Failure> retries = configured_retries(settings);
+  std::expected<Endpoints, Failure> endpoints = Endpoints::configure(settings, *profiles, profile);
+  std::expected<WebOptions, Failure> web = configured_web(settings, profile);
   for (const Status& failure :
-       {check_region(settings, region, "region"), check_region(settings, sts_region, "sts_region"), retries.failure,
-        endpoints.failure, web.failure})
-    if (failure) return *failure;
+       {check_region(settings, region, "region"), check_region(settings, sts_region, "sts_region"), status_of(retries),
+        status_of(endpoints), status_of(web)})
+    if (failure) return std::unexpected(*failure);
   bool may_send_token = true;
   if (!url.empty()) {
     std::optional<Address> store = parse_address(url);
-    if (!store) return permanent("the store's address must be an HTTP URL without user info");
-    may_send_token = settings.has("access_key") || endpoints.value.is_trusted_store(*store);
-    endpoints.value.use_store(std::move(*store));
+    if (!store) return std::unexpected(permanent("the store's address must be an HTTP URL without user info"));
+    may_send_token = settings.has("access_key") || endpoints->is_trusted_store(*store);
+    endpoints->use_store(std::move(*store));
   }
   return std::shared_ptr<Session>(std::make_shared<SigningSession>(
-      settings, SessionOptions{std::move(region), std::move(sts_region), retries.value, std::move(endpoints.value),
-                               std::move(web.value), may_send_token}));
+      settings, SessionOptions{std::move(region), std::move(sts_region), *retries, std::move(*endpoints),
+                               std::move(*web), may_send_token}));
 }
 
 }  // namespace pravo::remote::aws

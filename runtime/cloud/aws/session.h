@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <map>
 #include <memory>
 #include <string>
@@ -37,19 +38,19 @@ class Session {
   virtual RetryPolicy retry_policy() const = 0;
 
   // One attempt. A response of any status is a success.
-  virtual Outcome<WebResponse> send(const Request& request) = 0;
+  virtual std::expected<WebResponse, Failure> send(const Request& request) = 0;
   // Classifies a response that is not ok, and quotes its code and message without any credential.
   virtual Failure failure(const WebResponse& response, std::string_view action) const = 0;
   // One attempt at an operation of a JSON API, such as `TrentService.Decrypt` of KMS. Returns the body of the answer.
   // A failed condition of DynamoDB is a Conflict.
-  virtual Outcome<std::string> call(Service service, std::string_view target, std::string_view body) = 0;
+  virtual std::expected<std::string, Failure> call(Service service, std::string_view target, std::string_view body) = 0;
 };
 
 // Checks the settings and reads the shared configuration files. It makes no request and runs no program.
-Outcome<std::shared_ptr<Session>> open_session(const Settings& settings);
+std::expected<std::shared_ptr<Session>, Failure> open_session(const Settings& settings);
 
 // The same for the S3-compatible store at `url`, which a module's source names, and so perhaps a stranger. Unless the
 // store is_trusted_store(), or the settings hold the keys, no session token is sent to it. An empty `url` is AWS.
-Outcome<std::shared_ptr<Session>> open_store_session(const Settings& settings, const std::string& url);
+std::expected<std::shared_ptr<Session>, Failure> open_store_session(const Settings& settings, const std::string& url);
 
 }  // namespace pravo::remote::aws

@@ -38,11 +38,11 @@ std::string with_members(std::string_view json, const Fields& changed) {
   return out + "}";
 }
 
-Outcome<std::string> refresh_sso_token(Transport& transport, const std::string& region, const std::string& path,
-                                       std::string_view cached) {
+std::expected<std::string, Failure> refresh_sso_token(Transport& transport, const std::string& region,
+                                                      const std::string& path, std::string_view cached) {
   const std::string refresh_token = JsonView(cached)["refreshToken"].text();
   const std::string client_secret = JsonView(cached)["clientSecret"].text();
-  if (refresh_token.empty() || client_secret.empty()) return permanent("the SSO session has expired");
+  if (refresh_token.empty() || client_secret.empty()) return std::unexpected(permanent("the SSO session has expired"));
   transport.conceal(refresh_token);
   transport.conceal(client_secret);
   const std::string body = runtime::format_text_fields({{"clientId", JsonView(cached)["clientId"].text()},
@@ -54,71 +54,73 @@ Outcome<std::string> refresh_sso_token(Transport& transport, const std::string& 
                         .path = "/token",
                         .headers = {{"content-type", "application/json"}},
                         .body = body};
-  const Outcome<std::string> answer = transport.fetch(request, region, nullptr, "refresh the SSO token");
-  if (answer.failure) return *answer.failure;
-  std::string token = JsonView(answer.value)["accessToken"].text();
-  if (token.empty()) return permanent("cannot refresh the SSO token: the answer has no token");
-  const std::chrono::seconds lifetime(JsonView(answer.value)["expiresIn"].number().value_or(0));
+  const std::expected<std::string, Failure> answer = transport.fetch(request, region, nullptr, "refresh the SSO token");
+  if (!answer) return std::unexpected(answer.error());
+  std::string token = JsonView(*answer)["accessToken"].text();
+  if (token.empty()) return std::unexpected(permanent("cannot refresh the SSO token: the answer has no token"));
+  const auto lifetime = std::chrono::seconds(JsonView(*answer)["expiresIn"].number().value_or(0));
   Fields changed{{"accessToken", token},
                  {"expiresAt", runtime::format_utc(std::chrono::system_clock::now() + lifetime)}};
-  if (std::string next = JsonView(answer.value)["refreshToken"].text(); !next.empty())
+  if (std::string next = JsonView(*answer)["refreshToken"].text(); !next.empty())
     changed["refreshToken"] = std::move(next);
   // The token serves this run even if the cache is read-only.
-  runtime::FileError ignored;
-  runtime::write_file_atomic(path, with_members(cached, changed), {}, ignored);
+  std::ignore = runtime::write_file_atomic(path, with_members(cached, changed));
   return token;
 }
 
-Outcome<std::string> sso_token(Transport& transport, const std::string& region, const std::string& cache_key,
-                               const Environment& environment) {
+std::expected<std::string, Failure> sso_token(Transport& transport, const std::string& region,
+                                              const std::string& cache_key, const Environment& environment) {
   constexpr int64_t kRefreshMargin = 300;
   const std::string name = llvm::toHex(llvm::SHA1::hash(llvm::arrayRefFromStringRef(cache_key)), true);
   const std::string path = expand_path(fmt::format("~/.aws/sso/cache/{}.json", name), environment);
-  runtime::FileError error;
-  const std::string cached = runtime::read_file(path, error).value_or("");
-  if (error.code != 0) return permanent(error.what);
+  const auto file = runtime::read_file_or_empty(path);
+  if (!file) return std::unexpected(permanent(file.error().what));
+  const std::string& cached = *file;
   std::string token = JsonView(cached)["accessToken"].text();
-  if (token.empty()) return permanent("there is no cached SSO token");
+  if (token.empty()) return std::unexpected(permanent("there is no cached SSO token"));
   transport.conceal(token);
   const int64_t left = parse_time(JsonView(cached)["expiresAt"].text()).value_or(0) - seconds_now();
   if (left > kRefreshMargin) return token;
-  Outcome<std::string> fresh = refresh_sso_token(transport, region, path, cached);
-  if (fresh.failure && left > 0) return token;
+  std::expected<std::string, Failure> fresh = refresh_sso_token(transport, region, path, cached);
+  if (!fresh && left > 0) return token;
   return fresh;
 }
 
 }  // namespace
 
-Outcome<Credentials> sso_credentials(Transport& transport, const Profiles& profiles, const Section& profile,
-                                     const std::string& profile_name, const Environment& environment) {
+std::expected<Credentials, Failure> sso_credentials(Transport& transport, const Profiles& profiles,
+                                                    const Section& profile, const std::string& profile_name,
+                                                    const Environment& environment) {
   const std::string session_name = profile.get("sso_session");
   const Section* session = session_name.empty() ? &profile : profiles.find("sso-session", session_name);
   if (session == nullptr)
-    return permanent(fmt::format("the `sso_session` of the AWS profile `{}` is not defined", profile_name));
+    return std::unexpected(
+        permanent(fmt::format("the `sso_session` of the AWS profile `{}` is not defined", profile_name)));
   const std::string region = session->get("sso_region");
   const std::string start_url = session->get("sso_start_url");
   const Fields query{{"account_id", profile.get("sso_account_id")}, {"role_name", profile.get("sso_role_name")}};
   if (!is_word(region, "-") || start_url.empty() || query.at("account_id").empty() || query.at("role_name").empty())
-    return permanent(
+    return std::unexpected(permanent(
         fmt::format("the AWS profile `{}` needs `sso_start_url`, `sso_region`, `sso_account_id` and `sso_role_name`",
-                    profile_name));
+                    profile_name)));
   const auto with_advice = [&](Failure failure) {
     if (failure.kind != Failure::Kind::Transient)
       failure.what += fmt::format("; run `aws sso login --profile {}`", profile_name);
     return failure;
   };
-  const Outcome<std::string> token =
+  const std::expected<std::string, Failure> token =
       sso_token(transport, region, session_name.empty() ? start_url : session_name, environment);
-  if (token.failure) return with_advice(*token.failure);
-  transport.conceal(token.value);
+  if (!token) return std::unexpected(with_advice(token.error()));
+  transport.conceal(*token);
   const Request request{.service = Service::Sso,
                         .method = "GET",
                         .path = "/federation/credentials",
                         .query = query,
-                        .headers = {{"x-amz-sso_bearer_token", token.value}}};
-  const Outcome<std::string> answer = transport.fetch(request, region, nullptr, "get the credentials of the SSO role");
-  if (answer.failure) return with_advice(*answer.failure);
-  const JsonView role = JsonView(answer.value)["roleCredentials"];
+                        .headers = {{"x-amz-sso_bearer_token", *token}}};
+  const std::expected<std::string, Failure> answer =
+      transport.fetch(request, region, nullptr, "get the credentials of the SSO role");
+  if (!answer) return std::unexpected(with_advice(answer.error()));
+  const JsonView role = JsonView(*answer)["roleCredentials"];
   Credentials keys{role["accessKeyId"].text(), role["secretAccessKey"].text(), role["sessionToken"].text()};
   if (const int64_t milliseconds = role["expiration"].number().value_or(0); milliseconds > 0)
     keys.expires = milliseconds / 1000;

@@ -21,8 +21,8 @@ std::optional<int64_t> server_time(const WebResponse& response) {
 
 }  // namespace
 
-Outcome<WebResponse> Transport::send_once(const Request& request, std::string_view region,
-                                          const Credentials* credentials, int64_t time) {
+std::expected<WebResponse, Failure> Transport::send_once(const Request& request, std::string_view region,
+                                                         const Credentials* credentials, int64_t time) {
   Address address = endpoints_.of(request.service, region, request.bucket);
   const bool is_bucket_path = request.path == "/" && !request.bucket.empty() && !address.path.empty();
   if (!is_bucket_path) address.path += escape_component(request.path, "/");
@@ -38,29 +38,29 @@ Outcome<WebResponse> Transport::send_once(const Request& request, std::string_vi
                     request.body});
 }
 
-Outcome<WebResponse> Transport::send(const Request& request, std::string_view region, const Credentials* credentials) {
+std::expected<WebResponse, Failure> Transport::send(const Request& request, std::string_view region,
+                                                    const Credentials* credentials) {
   if (credentials != nullptr)
     for (const std::string* secret : {&credentials->access_key, &credentials->secret_key, &credentials->token})
       conceal(*secret);
   const int64_t offset = clock_offset_;
-  Outcome<WebResponse> response = send_once(request, region, credentials, seconds_now() + offset);
-  if (response.failure || credentials == nullptr || (response.value.status != 400 && response.value.status != 403))
-    return response;
+  std::expected<WebResponse, Failure> response = send_once(request, region, credentials, seconds_now() + offset);
+  if (!response || credentials == nullptr || (response->status != 400 && response->status != 403)) return response;
   // A signature is refused if this machine's clock is some minutes off.
   constexpr int64_t kTolerance = 240;
-  const std::optional<int64_t> time = server_time(response.value);
+  const std::optional<int64_t> time = server_time(*response);
   if (!time || std::abs(*time - seconds_now() - offset) < kTolerance) return response;
   clock_offset_ = *time - seconds_now();
   return send_once(request, region, credentials, *time);
 }
 
-Outcome<std::string> Transport::fetch(const Request& request, std::string_view region, const Credentials* credentials,
-                                      std::string_view action) {
-  Outcome<WebResponse> response = send(request, region, credentials);
-  if (response.failure)
-    return Failure{response.failure->kind, fmt::format("cannot {}: {}", action, response.failure->what)};
-  if (!response.value.ok()) return failure(response.value, action);
-  return std::move(response.value.body);
+std::expected<std::string, Failure> Transport::fetch(const Request& request, std::string_view region,
+                                                     const Credentials* credentials, std::string_view action) {
+  std::expected<WebResponse, Failure> response = send(request, region, credentials);
+  if (!response)
+    return std::unexpected(Failure{response.error().kind, fmt::format("cannot {}: {}", action, response.error().what)});
+  if (!response->ok()) return std::unexpected(failure(*response, action));
+  return std::move(response->body);
 }
 
 void Transport::conceal(const std::string& secret) {

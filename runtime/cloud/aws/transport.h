@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <expected>
 #include <mutex>
 #include <string>
 #include <string_view>
@@ -17,10 +18,11 @@ class Transport {
   Transport(Endpoints endpoints, WebOptions options) : endpoints_(std::move(endpoints)), web_(std::move(options)) {}
 
   // Unsigned if `credentials` is null. A response of any status is a success.
-  Outcome<WebResponse> send(const Request& request, std::string_view region, const Credentials* credentials);
+  std::expected<WebResponse, Failure> send(const Request& request, std::string_view region,
+                                           const Credentials* credentials);
   // The body of a response that is ok; any other is a failure to do `action`.
-  Outcome<std::string> fetch(const Request& request, std::string_view region, const Credentials* credentials,
-                             std::string_view action);
+  std::expected<std::string, Failure> fetch(const Request& request, std::string_view region,
+                                            const Credentials* credentials, std::string_view action);
 
   Failure failure(const WebResponse& response, std::string_view action) const;
   std::string url_of(Service service, std::string_view region) const { return endpoints_.of(service, region).url(); }
@@ -28,8 +30,8 @@ class Transport {
   void conceal(const std::string& secret);
 
  private:
-  Outcome<WebResponse> send_once(const Request& request, std::string_view region, const Credentials* credentials,
-                                 int64_t time);
+  std::expected<WebResponse, Failure> send_once(const Request& request, std::string_view region,
+                                                const Credentials* credentials, int64_t time);
   std::string quotable(std::string text) const;
 
   const Endpoints endpoints_;

@@ -41,21 +41,23 @@ Status check_cloud_settings(const Settings& settings) {
   return std::nullopt;
 }
 
-Outcome<Cloud> configured_cloud(Web& web, const Settings& settings) {
+std::expected<Cloud, Failure> configured_cloud(Web& web, const Settings& settings) {
   const std::string host = metadata_host_of(settings);
   if (host.empty()) return named_cloud(settings).value_or(Cloud());
   const std::string origin = "https://" + host;
-  const Outcome<std::string> body = oauth::ask(web, {"GET", origin + "/metadata/endpoints?api-version=2022-09-01"},
-                                               "read the addresses of the cloud from `metadata_host`");
-  if (body.failure) return *body.failure;
-  const JsonView reply(body.value);
+  const std::expected<std::string, Failure> body =
+      oauth::ask(web, {"GET", origin + "/metadata/endpoints?api-version=2022-09-01"},
+                 "read the addresses of the cloud from `metadata_host`");
+  if (!body) return std::unexpected(body.error());
+  const JsonView reply(*body);
   Cloud cloud{
       reply["suffixes"]["storage"].text(), std::string(trim(reply["authentication"]["loginEndpoint"].text(), "/")),
       std::string(trim(reply["resourceManager"].text(), "/")), reply["authentication"]["audiences"].first().text()};
   if (cloud.manager.empty()) cloud.manager = origin;
   if (cloud.manager_audience.empty()) cloud.manager_audience = cloud.manager;
   if (cloud.storage_suffix.empty() || !cloud.login.starts_with("https://") || !cloud.manager.starts_with("https://"))
-    return Failure{Failure::Kind::Permanent, "`metadata_host` does not describe a cloud", "metadata_host"};
+    return std::unexpected(
+        Failure{Failure::Kind::Permanent, "`metadata_host` does not describe a cloud", "metadata_host"});
   return cloud;
 }
 

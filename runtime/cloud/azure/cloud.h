@@ -1,6 +1,7 @@
 // The addresses of an Azure cloud.
 #pragma once
 
+#include <expected>
 #include <string>
 
 #include "runtime/net/web.h"
@@ -19,6 +20,6 @@ struct Cloud {
 // Of `environment` and `metadata_host`.
 Status check_cloud_settings(const Settings& settings);
 // After that check. With a `metadata_host`, it asks that Resource Manager.
-Outcome<Cloud> configured_cloud(Web& web, const Settings& settings);
+std::expected<Cloud, Failure> configured_cloud(Web& web, const Settings& settings);
 
 }  // namespace pravo::remote::azure

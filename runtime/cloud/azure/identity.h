@@ -1,6 +1,7 @@
 // Access tokens of Microsoft Entra, from the credentials that a user has (docs/reference/backends/azurerm.md).
 #pragma once
 
+#include <expected>
 #include <string>
 #include <vector>
 
@@ -16,23 +17,23 @@ class Identity {
   Identity(Settings settings, const WebOptions& options);
 
   // `login` is the cloud's address of Entra.
-  Outcome<oauth::Token> token(const std::string& login, const std::string& resource);
-  Outcome<std::string> subscription();
+  std::expected<oauth::Token, Failure> token(const std::string& login, const std::string& resource);
+  std::expected<std::string, Failure> subscription();
 
  private:
-  Outcome<oauth::Token> sign_in(const std::string& login, const std::string& resource);
+  std::expected<oauth::Token, Failure> sign_in(const std::string& login, const std::string& resource);
   bool uses_aks() const;
   bool uses_cli() const;
   std::string tenant() const;
   // The argument, or the text of the file that ARGUMENT_file_path names.
-  Outcome<std::string> text_or_file(const std::string& argument, const std::string& variable) const;
+  std::expected<std::string, Failure> text_or_file(const std::string& argument, const std::string& variable) const;
   // The fields by which an application proves who it is; none if the settings have no such method.
-  Outcome<oauth::Fields> proof(const std::string& client, const std::string& url);
-  Outcome<std::string> certificate_assertion(const std::string& client, const std::string& url) const;
-  Outcome<std::string> federated_assertion();
-  Outcome<oauth::Token> managed_identity_token(const std::string& client, const std::string& resource);
-  Outcome<oauth::Token> cli_token(const std::string& resource) const;
-  Outcome<std::string> run_cli(std::vector<std::string> command) const;
+  std::expected<oauth::Fields, Failure> proof(const std::string& client, const std::string& url);
+  std::expected<std::string, Failure> certificate_assertion(const std::string& client, const std::string& url) const;
+  std::expected<std::string, Failure> federated_assertion();
+  std::expected<oauth::Token, Failure> managed_identity_token(const std::string& client, const std::string& resource);
+  std::expected<oauth::Token, Failure> cli_token(const std::string& resource) const;
+  std::expected<std::string, Failure> run_cli(std::vector<std::string> command) const;
 
   const Settings settings_;
   Web web_;

@@ -39,7 +39,7 @@ StorageAccount::StorageAccount(const Settings& settings, const WebOptions& optio
     method_ = Method::Entra;
 }
 
-Outcome<std::shared_ptr<StorageAccount>> StorageAccount::configure(const Settings& settings) {
+std::expected<std::shared_ptr<StorageAccount>, Failure> StorageAccount::configure(const Settings& settings) {
   WebOptions options{.environment = settings.environment(), .logs_paths = true};
   if (const int64_t seconds = settings.number("timeout_seconds", {"ARM_TIMEOUT_SECONDS"}).value_or(-1); seconds >= 0)
     options.stall_timeout = std::chrono::seconds(seconds);
@@ -48,42 +48,42 @@ Outcome<std::shared_ptr<StorageAccount>> StorageAccount::configure(const Setting
   const std::string& name = account->name_;
   if (name.size() < 3 || name.size() > 24 ||
       !std::ranges::all_of(name, [](char c) { return llvm::isDigit(c) || (c >= 'a' && c <= 'z'); }))
-    return invalid_setting("storage_account_name",
-                           name.empty() ? "is required" : "must be 3 to 24 lower-case letters and digits");
-  if (Status failure = check_cloud_settings(settings)) return *failure;
-  if (!decode_base64(account->key_)) return invalid_setting("access_key", "is not base64");
+    return std::unexpected(invalid_setting(
+        "storage_account_name", name.empty() ? "is required" : "must be 3 to 24 lower-case letters and digits"));
+  if (Status failure = check_cloud_settings(settings)) return std::unexpected(*failure);
+  if (!decode_base64(account->key_)) return std::unexpected(invalid_setting("access_key", "is not base64"));
   if (account->group_.empty() && account->looks_up_endpoint_)
-    return invalid_setting("resource_group_name", "is required with `lookup_blob_endpoint`");
+    return std::unexpected(invalid_setting("resource_group_name", "is required with `lookup_blob_endpoint`"));
   if (account->group_.empty() && account->method_ == Method::FetchedKey)
-    return invalid_setting("resource_group_name",
-                           "is required without `access_key`, `sas_token` or `use_azuread_auth`");
+    return std::unexpected(
+        invalid_setting("resource_group_name", "is required without `access_key`, `sas_token` or `use_azuread_auth`"));
   return account;
 }
 
-Outcome<std::string> StorageAccount::ask_manager(const std::string& method, std::string_view operation,
-                                                 std::string_view action) {
-  const Outcome<oauth::Token> token = identity_.token(cloud_.login, cloud_.manager_audience);
-  if (token.failure) return *token.failure;
-  Outcome<std::string> subscription = identity_.subscription();
-  if (subscription.failure) return subscription;
+std::expected<std::string, Failure> StorageAccount::ask_manager(const std::string& method, std::string_view operation,
+                                                                std::string_view action) {
+  const std::expected<oauth::Token, Failure> token = identity_.token(cloud_.login, cloud_.manager_audience);
+  if (!token) return std::unexpected(token.error());
+  std::expected<std::string, Failure> subscription = identity_.subscription();
+  if (!subscription) return subscription;
   const std::string url = fmt::format(
       "{}/subscriptions/{}/resourceGroups/{}/providers/Microsoft.Storage/storageAccounts/{}{}?api-version=2023-01-01",
-      cloud_.manager, escape_component(subscription.value), escape_component(group_), name_, operation);
-  return oauth::ask(web_, {method, url, {{"Authorization", "Bearer " + token.value.text}}},
+      cloud_.manager, escape_component(*subscription), escape_component(group_), name_, operation);
+  return oauth::ask(web_, {method, url, {{"Authorization", "Bearer " + token->text}}},
                     fmt::format("{} of the storage account `{}`", action, name_));
 }
 
 Status StorageAccount::locate() {
   const std::lock_guard lock(mutex_);
   if (!endpoint_.empty()) return std::nullopt;
-  Outcome<Cloud> found = configured_cloud(web_, settings_);
-  if (found.failure) return found.failure;
-  cloud_ = std::move(found.value);
+  std::expected<Cloud, Failure> found = configured_cloud(web_, settings_);
+  if (!found) return found.error();
+  cloud_ = std::move(*found);
   std::string endpoint = fmt::format("https://{}.blob.{}", name_, cloud_.storage_suffix);
   if (looks_up_endpoint_) {
-    const Outcome<std::string> body = ask_manager("GET", "", "look up the address");
-    if (body.failure) return body.failure;
-    endpoint = trim(JsonView(body.value)["properties"]["primaryEndpoints"]["blob"].text(), "/");
+    const std::expected<std::string, Failure> body = ask_manager("GET", "", "look up the address");
+    if (!body) return body.error();
+    endpoint = trim(JsonView(*body)["properties"]["primaryEndpoints"]["blob"].text(), "/");
     if (!endpoint.starts_with("https://"))
       return Failure{Failure::Kind::Permanent, fmt::format("the storage account `{}` has no blob service", name_)};
   }
@@ -91,20 +91,22 @@ Status StorageAccount::locate() {
   return std::nullopt;
 }
 
-Outcome<oauth::Token> StorageAccount::fetch_credential() {
+std::expected<oauth::Token, Failure> StorageAccount::fetch_credential() {
   if (method_ == Method::Key || method_ == Method::Signature)
     log_credentials("Azure", method_ == Method::Key ? "`access_key`" : "`sas_token`");
   if (method_ == Method::Key) return oauth::Token{key_};
   if (method_ == Method::Signature) return oauth::Token{install::escape_url(signature_)};
   if (method_ == Method::Entra) return identity_.token(cloud_.login, "https://storage.azure.com");
-  const Outcome<std::string> body = ask_manager("POST", "/listKeys", "fetch the key");
-  if (body.failure) return *body.failure;
-  for (const JsonView& key : JsonView(body.value)["keys"].elements())
+  const std::expected<std::string, Failure> body = ask_manager("POST", "/listKeys", "fetch the key");
+  if (!body) return std::unexpected(body.error());
+  for (const JsonView& key : JsonView(*body)["keys"].elements())
     if (llvm::StringRef(key["permissions"].text()).equals_insensitive("full")) return oauth::Token{key["value"].text()};
-  return Failure{Failure::Kind::Permanent, fmt::format("the storage account `{}` has no key with full access", name_)};
+  return std::unexpected(
+      Failure{Failure::Kind::Permanent, fmt::format("the storage account `{}` has no key with full access", name_)});
 }
 
-Outcome<WebResponse> StorageAccount::send_with(const BlobRequest& request, const std::string& credential) {
+std::expected<WebResponse, Failure> StorageAccount::send_with(const BlobRequest& request,
+                                                              const std::string& credential) {
   WebRequest out{
       request.method,
       oauth::with_query(endpoint_ + escape_component(request.path, "/"), {request.query.begin(), request.query.end()}),
@@ -117,21 +119,21 @@ Outcome<WebResponse> StorageAccount::send_with(const BlobRequest& request, const
   else if (const std::optional<Str> key = decode_base64(credential))
     out.headers.emplace_back("Authorization", shared_key_authorization(request, name_, key->view()));
   else
-    return Failure{Failure::Kind::Permanent, "the key of the storage account is not base64"};
+    return std::unexpected(Failure{Failure::Kind::Permanent, "the key of the storage account is not base64"});
   return web_.send(out);
 }
 
-Outcome<WebResponse> StorageAccount::send(BlobRequest request) {
-  if (Status failure = locate()) return *failure;
+std::expected<WebResponse, Failure> StorageAccount::send(BlobRequest request) {
+  if (Status failure = locate()) return std::unexpected(*failure);
   request.headers["x-ms-version"] = "2021-08-06";
   for (bool first = true;; first = false) {
-    const Outcome<std::string> credential = credential_.get();
-    if (credential.failure) return *credential.failure;
+    const std::expected<std::string, Failure> credential = credential_.get();
+    if (!credential) return std::unexpected(credential.error());
     request.headers["x-ms-date"] = http_date(oauth::now());
-    Outcome<WebResponse> reply = send_with(request, credential.value);
+    std::expected<WebResponse, Failure> reply = send_with(request, *credential);
     // A token may have been revoked, or the key rotated.
-    const bool refused = reply.value.status == (method_ == Method::Entra ? 401 : 403);
-    if (!refused || !first || !credential_.replace(credential.value)) return reply;
+    const bool refused = reply && reply->status == (method_ == Method::Entra ? 401 : 403);
+    if (!refused || !first || !credential_.replace(*credential)) return reply;
   }
 }
 

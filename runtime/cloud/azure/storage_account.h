@@ -1,6 +1,7 @@
 // Sends authorized requests to the blob service of a storage account.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -27,20 +28,21 @@ struct BlobRequest {
 class StorageAccount {
  public:
   // From the settings of the `azurerm` backend. It makes no request.
-  static Outcome<std::shared_ptr<StorageAccount>> configure(const Settings& settings);
+  static std::expected<std::shared_ptr<StorageAccount>, Failure> configure(const Settings& settings);
   StorageAccount(const Settings& settings, const WebOptions& options);
 
   const std::string& name() const { return name_; }
-  Outcome<WebResponse> send(BlobRequest request);
+  std::expected<WebResponse, Failure> send(BlobRequest request);
 
  private:
   enum class Method : uint8_t { Key, Signature, Entra, FetchedKey };
 
   // Finds `cloud_` and `endpoint_`, once.
   Status locate();
-  Outcome<oauth::Token> fetch_credential();
-  Outcome<std::string> ask_manager(const std::string& method, std::string_view operation, std::string_view action);
-  Outcome<WebResponse> send_with(const BlobRequest& request, const std::string& credential);
+  std::expected<oauth::Token, Failure> fetch_credential();
+  std::expected<std::string, Failure> ask_manager(const std::string& method, std::string_view operation,
+                                                  std::string_view action);
+  std::expected<WebResponse, Failure> send_with(const BlobRequest& request, const std::string& credential);
 
   const std::string name_;
   const std::string group_;

@@ -44,12 +44,12 @@ Credentials::Token Credentials::fetch() {
   return impersonate(own_token(kEveryApi), url, options_.delegates, options_.scope);
 }
 
-Outcome<Credentials::Document> Credentials::find_document() const {
+std::expected<Credentials::Document, Failure> Credentials::find_document() const {
   const Environment& environment = options_.environment;
-  const auto read = [&](std::string_view path, const char* origin) -> Outcome<Document> {
-    Outcome<std::string> text = oauth::read_credential_file(environment, path, origin);
-    if (text.failure) return *text.failure;
-    return Document{origin, std::move(text.value)};
+  const auto read = [&](std::string_view path, const char* origin) -> std::expected<Document, Failure> {
+    std::expected<std::string, Failure> text = oauth::read_credential_file(environment, path, origin);
+    if (!text) return std::unexpected(text.error());
+    return Document{origin, std::move(*text)};
   };
   if (!options_.access_token.empty()) return Document{"`access_token`"};
   if (trim(options_.credentials).starts_with('{')) return Document{"`credentials`", options_.credentials};
@@ -61,29 +61,30 @@ Outcome<Credentials::Document> Credentials::find_document() const {
   return Document{"the metadata server"};
 }
 
-Outcome<WebResponse> Credentials::send(Web& web, WebRequest request) {
+std::expected<WebResponse, Failure> Credentials::send(Web& web, WebRequest request) {
   std::call_once(found_quota_project_, [this] {
-    const std::string json = options_.impersonate.empty() ? find_document().value.json.value_or("") : "";
+    const std::string json = options_.impersonate.empty() ? find_document().value_or({}).json.value_or("") : "";
     quota_project_ = options_.environment.get("GOOGLE_CLOUD_QUOTA_PROJECT", JsonView(json)["quota_project_id"].text());
   });
   if (!quota_project_.empty()) request.headers.emplace_back("X-Goog-User-Project", quota_project_);
   request.headers.emplace_back("Authorization", "");
   for (bool first = true;; first = false) {
-    const Outcome<std::string> token = tokens_.get();
-    if (token.failure) return *token.failure;
-    request.headers.back().second = "Bearer " + token.value;
-    Outcome<WebResponse> reply = web.send(request);
-    reply.value.reason = oauth::server_reason(request, reply.value);
-    if (reply.value.status != 401 || !first || !tokens_.replace(token.value)) return reply;
+    const std::expected<std::string, Failure> token = tokens_.get();
+    if (!token) return std::unexpected(token.error());
+    request.headers.back().second = "Bearer " + *token;
+    std::expected<WebResponse, Failure> reply = web.send(request);
+    if (!reply) return reply;
+    reply->reason = oauth::server_reason(request, *reply);
+    if (reply->status != 401 || !first || !tokens_.replace(*token)) return reply;
   }
 }
 
 Credentials::Token Credentials::own_token(const std::string& scope) {
-  const Outcome<Document> document = find_document();
-  if (document.failure) return *document.failure;
-  log_credentials("Google", document.value.origin +
-                                (options_.impersonate.empty() ? "" : ", then the account " + options_.impersonate));
-  if (document.value.json) return from_json(JsonView(*document.value.json), scope);
+  const std::expected<Document, Failure> document = find_document();
+  if (!document) return std::unexpected(document.error());
+  log_credentials(
+      "Google", document->origin + (options_.impersonate.empty() ? "" : ", then the account " + options_.impersonate));
+  if (document->json) return from_json(JsonView(*document->json), scope);
   if (!options_.access_token.empty()) return oauth::Token{std::string(trim(options_.access_token))};
   return from_metadata_server();
 }
@@ -105,12 +106,13 @@ Credentials::Token Credentials::from_json(const JsonView& json, const std::strin
 }
 
 Credentials::Token Credentials::sign_in(const JsonView& json, const std::string& scope) {
-  if (!json.is_object()) return unusable("they are not a JSON object");
+  if (!json.is_object()) return std::unexpected(unusable("they are not a JSON object"));
   const std::string type = json["type"].text();
   if (type == "service_account") return from_service_account(json, scope);
   if (type == "external_account") return from_external_account(json, scope);
   if (type == "authorized_user") {
-    if (Status missing = require(json, {"client_id", "client_secret", "refresh_token"})) return *missing;
+    if (Status missing = require(json, {"client_id", "client_secret", "refresh_token"}))
+      return std::unexpected(*missing);
     return oauth::post_token_form(web_, token_url(json),
                                   {{"grant_type", "refresh_token"},
                                    {"client_id", json["client_id"].text()},
@@ -119,7 +121,8 @@ Credentials::Token Credentials::sign_in(const JsonView& json, const std::string&
                                   "renew the login of `gcloud auth application-default login`");
   }
   if (type == "external_account_authorized_user") {
-    if (Status missing = require(json, {"client_id", "client_secret", "refresh_token", "token_url"})) return *missing;
+    if (Status missing = require(json, {"client_id", "client_secret", "refresh_token", "token_url"}))
+      return std::unexpected(*missing);
     const std::string form =
         oauth::encode_fields({{"grant_type", "refresh_token"}, {"refresh_token", json["refresh_token"].text()}});
     const std::string login = to_base64(json["client_id"].text() + ':' + json["client_secret"].text());
@@ -132,43 +135,44 @@ Credentials::Token Credentials::sign_in(const JsonView& json, const std::string&
         "renew the workforce login of `gcloud auth application-default login`");
   }
   if (type == "impersonated_service_account") {
-    if (Status missing = require(json, {"service_account_impersonation_url"})) return *missing;
+    if (Status missing = require(json, {"service_account_impersonation_url"})) return std::unexpected(*missing);
     const JsonView source = json["source_credentials"];
-    if (source["type"].text() == type) return unusable("`source_credentials` impersonate an account themselves");
+    if (source["type"].text() == type)
+      return std::unexpected(unusable("`source_credentials` impersonate an account themselves"));
     std::vector<std::string> delegates;
     for (const JsonView& delegate : json["delegates"].elements()) delegates.push_back(delegate.text());
     return impersonate(from_json(source, kEveryApi), json["service_account_impersonation_url"].text(), delegates,
                        scope);
   }
-  return unusable(type.empty() ? "`type` is missing"
-                               : fmt::format("the type `{}` is not supported", oauth::plain_code(type)));
+  return std::unexpected(unusable(
+      type.empty() ? "`type` is missing" : fmt::format("the type `{}` is not supported", oauth::plain_code(type))));
 }
 
 Credentials::Token Credentials::from_service_account(const JsonView& json, const std::string& scope) {
-  if (Status missing = require(json, {"client_email", "private_key"})) return *missing;
-  const Outcome<oauth::SigningKey> key = oauth::key_from_pem(json["private_key"].text());
-  if (key.failure) return unusable(key.failure->what);
+  if (Status missing = require(json, {"client_email", "private_key"})) return std::unexpected(*missing);
+  const std::expected<oauth::SigningKey, Failure> key = oauth::key_from_pem(json["private_key"].text());
+  if (!key) return std::unexpected(unusable(key.error().what));
   // Other universes have no token service: their APIs accept the signed claims themselves.
   const bool exchanged = options_.universe == kPublicUniverse;
   const std::string account = json["client_email"].text();
   const int64_t issued = oauth::now() - 10;  // a time in the server's future is refused
   const int64_t expires = issued + 3600;
-  const Outcome<std::string> jwt = oauth::sign_jwt(
-      key.value,
-      runtime::format_text_fields({{"alg", "RS256"}, {"typ", "JWT"}, {"kid", json["private_key_id"].text()}}),
+  const std::expected<std::string, Failure> jwt = oauth::sign_jwt(
+      *key, runtime::format_text_fields({{"alg", "RS256"}, {"typ", "JWT"}, {"kid", json["private_key_id"].text()}}),
       fmt::format(R"({{"iss":{},"{}":{},"scope":{},"iat":{},"exp":{}}})", json_string(account),
                   exchanged ? "aud" : "sub", json_string(exchanged ? token_url(json) : account), json_string(scope),
                   issued, expires));
-  if (jwt.failure) return unusable(jwt.failure->what);
-  if (!exchanged) return oauth::Token{jwt.value, expires};
-  return oauth::post_token_form(
-      web_, token_url(json), {{"grant_type", "urn:ietf:params:oauth:grant-type:jwt-bearer"}, {"assertion", jwt.value}},
-      "get a token for the service account");
+  if (!jwt) return std::unexpected(unusable(jwt.error().what));
+  if (!exchanged) return oauth::Token{*jwt, expires};
+  return oauth::post_token_form(web_, token_url(json),
+                                {{"grant_type", "urn:ietf:params:oauth:grant-type:jwt-bearer"}, {"assertion", *jwt}},
+                                "get a token for the service account");
 }
 
 Credentials::Token Credentials::from_external_account(const JsonView& json, const std::string& scope) {
-  if (Status missing = require(json, {"audience", "subject_token_type", "token_url"})) return *missing;
-  if (json["client_id"].exists()) return unusable("`client_id` of an external account is not supported");
+  if (Status missing = require(json, {"audience", "subject_token_type", "token_url"})) return std::unexpected(*missing);
+  if (json["client_id"].exists())
+    return std::unexpected(unusable("`client_id` of an external account is not supported"));
   const std::string account_url = json["service_account_impersonation_url"].text();
   if (account_url.empty()) return exchange(json, scope);
   return impersonate(cached("federated " + identity_of(json), [&] { return exchange(json, kEveryApi); }), account_url,
@@ -177,13 +181,13 @@ Credentials::Token Credentials::from_external_account(const JsonView& json, cons
 }
 
 Credentials::Token Credentials::exchange(const JsonView& json, const std::string& scope) {
-  const Outcome<std::string> subject = subject_token(json, options_.environment, web_, direct_);
-  if (subject.failure) return *subject.failure;
+  const std::expected<std::string, Failure> subject = subject_token(json, options_.environment, web_, direct_);
+  if (!subject) return std::unexpected(subject.error());
   oauth::Fields form = {{"grant_type", "urn:ietf:params:oauth:grant-type:token-exchange"},
                         {"audience", json["audience"].text()},
                         {"scope", scope},
                         {"requested_token_type", "urn:ietf:params:oauth:token-type:access_token"},
-                        {"subject_token", subject.value},
+                        {"subject_token", *subject},
                         {"subject_token_type", json["subject_token_type"].text()}};
   if (const std::string project = json["workforce_pool_user_project"].text(); !project.empty())
     form.emplace_back("options", runtime::format_text_fields({{"userProject", project}}));
@@ -195,10 +199,10 @@ Credentials::Token Credentials::from_metadata_server() {
                                       options_.environment.get("GCE_METADATA_HOST", "169.254.169.254"));
   const WebRequest request{"GET", url, {{"Metadata-Flavor", "Google"}}};
   // Outside Google Cloud nothing answers there, and retries would only delay the message.
-  if (!has_metadata_server_ && direct_.send(request).failure)
-    return Failure{Failure::Kind::Permanent,
-                   "there are no Google credentials, and no metadata server answers; run `gcloud auth "
-                   "application-default login`, or set GOOGLE_APPLICATION_CREDENTIALS"};
+  if (!has_metadata_server_ && !direct_.send(request))
+    return std::unexpected(Failure{Failure::Kind::Permanent,
+                                   "there are no Google credentials, and no metadata server answers; run `gcloud auth "
+                                   "application-default login`, or set GOOGLE_APPLICATION_CREDENTIALS"});
   has_metadata_server_ = true;
   return oauth::ask_for_token(direct_, request, "get Google credentials from the metadata server");
 }
@@ -206,7 +210,7 @@ Credentials::Token Credentials::from_metadata_server() {
 Credentials::Token Credentials::impersonate(const Token& source, const std::string& url,
                                             const std::vector<std::string>& delegates, const std::string& scope,
                                             int64_t seconds) {
-  if (source.failure) return source;
+  if (!source) return source;
   std::string chain;
   for (const std::string& delegate : delegates) {
     if (!chain.empty()) chain += ',';
@@ -214,17 +218,17 @@ Credentials::Token Credentials::impersonate(const Token& source, const std::stri
   }
   const std::string body =
       fmt::format(R"({{"delegates":[{}],"scope":[{}],"lifetime":"{}s"}})", chain, json_string(scope), seconds);
-  const Outcome<std::string> text = oauth::ask(
-      web_,
-      {"POST", url, {{"Authorization", "Bearer " + source.value.text}, {"Content-Type", "application/json"}}, body},
+  const std::expected<std::string, Failure> text = oauth::ask(
+      web_, {"POST", url, {{"Authorization", "Bearer " + source->text}, {"Content-Type", "application/json"}}, body},
       "impersonate the service account");
-  if (text.failure) return *text.failure;
-  const JsonView reply(text.value);
+  if (!text) return std::unexpected(text.error());
+  const JsonView reply(*text);
   // Fractions of a second are dropped.
   const std::optional<int64_t> expires = runtime::seconds_of_utc(reply["expireTime"].text().substr(0, 19) + 'Z');
   oauth::Token token{reply["accessToken"].text(), expires.value_or(oauth::now() + seconds)};
   if (!token.text.empty()) return token;
-  return Failure{Failure::Kind::Permanent, "cannot impersonate the service account: the reply holds no token"};
+  return std::unexpected(
+      Failure{Failure::Kind::Permanent, "cannot impersonate the service account: the reply holds no token"});
 }
 
 }  // namespace pravo::remote::google

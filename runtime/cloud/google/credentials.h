@@ -1,6 +1,7 @@
 // Access tokens for Google Cloud, from the credentials that a user has (docs/reference/backends/gcs.md).
 #pragma once
 
+#include <expected>
 #include <string>
 #include <vector>
 
@@ -26,10 +27,10 @@ class Credentials {
  public:
   explicit Credentials(CredentialOptions options);
   // With a token, which is renewed once if the server refuses it. An error has its `reason`.
-  Outcome<WebResponse> send(Web& web, WebRequest request);
+  std::expected<WebResponse, Failure> send(Web& web, WebRequest request);
 
  private:
-  using Token = Outcome<oauth::Token>;
+  using Token = std::expected<oauth::Token, Failure>;
   struct Document {
     std::string origin;
     std::optional<std::string> json{};
@@ -37,7 +38,7 @@ class Credentials {
 
   Token fetch();
   Token own_token(const std::string& scope);
-  Outcome<Document> find_document() const;
+  std::expected<Document, Failure> find_document() const;
   Token cached(const std::string& identity, llvm::function_ref<Token()> make) const;
   std::string identity_of(const JsonView& json) const;
   Token sign_in(const JsonView& json, const std::string& scope);

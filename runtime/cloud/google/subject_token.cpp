@@ -23,16 +23,18 @@ std::string token_of_program(const JsonView& output) {
   return output[output["token_type"].text().ends_with("saml2") ? "saml_response" : "id_token"].text();
 }
 
-Outcome<std::string> from_program(const JsonView& account, const Environment& environment) {
+std::expected<std::string, Failure> from_program(const JsonView& account, const Environment& environment) {
   if (environment.get("GOOGLE_EXTERNAL_ACCOUNT_ALLOW_EXECUTABLES") != "1")
-    return unusable("they run a program; to allow that, set GOOGLE_EXTERNAL_ACCOUNT_ALLOW_EXECUTABLES=1");
+    return std::unexpected(
+        unusable("they run a program; to allow that, set GOOGLE_EXTERNAL_ACCOUNT_ALLOW_EXECUTABLES=1"));
   const JsonView program = account["credential_source"]["executable"];
   install::ProcessOptions options;
   const auto set = [&](std::string_view name, std::string_view value) {
     if (!value.empty()) options.variables.push_back(fmt::format("GOOGLE_EXTERNAL_ACCOUNT_{}={}", name, value));
   };
   const std::string file = program["output_file"].text();
-  const std::string earlier = file.empty() ? "" : oauth::read_credential_file(environment, file, "`output_file`").value;
+  const std::string earlier =
+      file.empty() ? "" : oauth::read_credential_file(environment, file, "`output_file`").value_or("");
   if (std::string token = token_of_program(JsonView(earlier)); !token.empty()) return token;
   set("OUTPUT_FILE", file);
   set("AUDIENCE", account["audience"].text());
@@ -43,7 +45,7 @@ Outcome<std::string> from_program(const JsonView& account, const Environment& en
   const std::string command = program["command"].text();
   llvm::SmallVector<llvm::StringRef> words;
   llvm::SplitString(command, words);
-  if (words.empty()) return unusable("`executable.command` is missing");
+  if (words.empty()) return std::unexpected(unusable("`executable.command` is missing"));
   std::atomic<int> stop = 0;
   options.environment = environment;
   options.directory = environment.absolute_directory();
@@ -56,46 +58,46 @@ Outcome<std::string> from_program(const JsonView& account, const Environment& en
   if (running.wait_for(timeout) == std::future_status::timeout) stop = 1;
   const install::ProcessResult result = running.get();
   if (std::string token = token_of_program(JsonView(result.output)); result.ok() && !token.empty()) return token;
-  if (stop > 0) return unusable("their program timed out");
-  return unusable(result.fault.empty() ? "their program gave no valid token; run it to see why" : result.fault);
+  if (stop > 0) return std::unexpected(unusable("their program timed out"));
+  return std::unexpected(
+      unusable(result.fault.empty() ? "their program gave no valid token; run it to see why" : result.fault));
 }
 
-Outcome<std::string> aws_region(const JsonView& source, const Environment& environment, Web& direct) {
+std::expected<std::string, Failure> aws_region(const JsonView& source, const Environment& environment, Web& direct) {
   if (std::string region = environment.get("AWS_REGION", environment.get("AWS_DEFAULT_REGION")); !region.empty())
     return region;
   constexpr std::string_view kAction = "find the AWS region of the external account";
   WebRequest request{"GET", source["region_url"].text()};
   if (const std::string url = source["imdsv2_session_token_url"].text(); !url.empty()) {
-    Outcome<std::string> token =
+    std::expected<std::string, Failure> token =
         oauth::ask(direct, {"PUT", url, {{"x-aws-ec2-metadata-token-ttl-seconds", "60"}}}, kAction);
-    if (token.failure) return token;
-    request.headers.emplace_back("x-aws-ec2-metadata-token", token.value);
+    if (!token) return token;
+    request.headers.emplace_back("x-aws-ec2-metadata-token", *token);
   }
-  Outcome<std::string> zone = oauth::ask(direct, request, kAction);
-  if (!zone.value.empty()) zone.value.pop_back();
+  std::expected<std::string, Failure> zone = oauth::ask(direct, request, kAction);
+  if (zone && !zone->empty()) zone->pop_back();
   return zone;
 }
 
 // A signed request for GetCallerIdentity, which Google then sends.
-Outcome<std::string> from_aws(const JsonView& account, const Environment& environment, Web& direct) {
+std::expected<std::string, Failure> from_aws(const JsonView& account, const Environment& environment, Web& direct) {
   const JsonView source = account["credential_source"];
-  if (source["environment_id"].text() != "aws1") return unusable("`environment_id` must be `aws1`");
-  Outcome<std::string> region = aws_region(source, environment, direct);
-  if (region.failure) return region;
-  Outcome<aws::Credentials> keys =
+  if (source["environment_id"].text() != "aws1") return std::unexpected(unusable("`environment_id` must be `aws1`"));
+  std::expected<std::string, Failure> region = aws_region(source, environment, direct);
+  if (!region) return region;
+  std::expected<aws::Credentials, Failure> keys =
       aws::checked_credentials({environment.get("AWS_ACCESS_KEY_ID"), environment.get("AWS_SECRET_ACCESS_KEY"),
                                 environment.get("AWS_SESSION_TOKEN")},
                                "", "the environment");
-  if (bool has_answered = false; keys.failure && source["url"].exists())
+  if (bool has_answered = false; !keys && source["url"].exists())
     keys = aws::instance_credentials(llvm::StringRef(source["url"].text()).split("/latest/").first.str(), environment,
                                      has_answered);
-  if (keys.failure) return *keys.failure;
+  if (!keys) return std::unexpected(keys.error());
   constexpr std::string_view kRegion = "{region}";
   std::string url = source["regional_cred_verification_url"].text();
-  if (const size_t at = url.find(kRegion); at != std::string::npos) url.replace(at, kRegion.size(), region.value);
+  if (const size_t at = url.find(kRegion); at != std::string::npos) url.replace(at, kRegion.size(), *region);
   aws::Fields headers{{"host", install::url_host(url)}, {"x-goog-cloud-target-resource", account["audience"].text()}};
-  aws::sign({"sts", region.value, "POST", "/", llvm::StringRef(url).split('?').second, "", oauth::now()}, keys.value,
-            headers);
+  aws::sign({"sts", *region, "POST", "/", llvm::StringRef(url).split('?').second, "", oauth::now()}, *keys, headers);
   std::string list;
   for (const auto& [name, value] : headers)
     list += (list.empty() ? "" : ",") +
@@ -105,12 +107,15 @@ Outcome<std::string> from_aws(const JsonView& account, const Environment& enviro
 
 }  // namespace
 
-Outcome<std::string> subject_token(const JsonView& account, const Environment& environment, Web& web, Web& direct) {
+std::expected<std::string, Failure> subject_token(const JsonView& account, const Environment& environment, Web& web,
+                                                  Web& direct) {
   const JsonView source = account["credential_source"];
   if (source["environment_id"].exists()) return from_aws(account, environment, direct);
   if (source["executable"].exists()) return from_program(account, environment);
-  if (source["certificate"].exists()) return unusable("`credential_source.certificate` is not supported");
-  Outcome<std::string> text = unusable("`credential_source` has neither `file` nor `url`");
+  if (source["certificate"].exists())
+    return std::unexpected(unusable("`credential_source.certificate` is not supported"));
+  std::expected<std::string, Failure> text =
+      std::unexpected(unusable("`credential_source` has neither `file` nor `url`"));
   if (const std::string path = source["file"].text(); !path.empty()) {
     text = oauth::read_credential_file(environment, path, "`credential_source.file`");
   } else if (const std::string url = source["url"].text(); !url.empty()) {
@@ -119,11 +124,11 @@ Outcome<std::string> subject_token(const JsonView& account, const Environment& e
       request.headers.emplace_back(name, source["headers"][name].text());
     text = oauth::ask(web, request, "get the token of the external account");
   }
-  if (text.failure) return text;
+  if (!text) return text;
   if (const JsonView format = source["format"]; format["type"].text() == "json")
-    text.value = JsonView(text.value)[format["subject_token_field_name"].text()].text();
-  text.value = llvm::StringRef(text.value).trim().str();
-  return text.value.empty() ? unusable("`credential_source` gives no token") : text;
+    *text = JsonView(*text)[format["subject_token_field_name"].text()].text();
+  *text = llvm::StringRef(*text).trim().str();
+  return text->empty() ? std::unexpected(unusable("`credential_source` gives no token")) : text;
 }
 
 }  // namespace pravo::remote::google

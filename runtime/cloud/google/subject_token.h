@@ -1,6 +1,7 @@
 // The proof of an identity outside Google, which workload identity federation exchanges for a token.
 #pragma once
 
+#include <expected>
 #include <string>
 
 #include "runtime/net/web.h"
@@ -13,6 +14,7 @@ inline Failure unusable(std::string_view why) {
 }
 
 // Of an `external_account`: from a file, a URL, a program or AWS. `direct` is for a metadata service.
-Outcome<std::string> subject_token(const JsonView& account, const Environment& environment, Web& web, Web& direct);
+std::expected<std::string, Failure> subject_token(const JsonView& account, const Environment& environment, Web& web,
+                                                  Web& direct);
 
 }  // namespace pravo::remote::google

@@ -1,6 +1,7 @@
 // JSON Web Tokens, signed with RS256, by which a client proves that it has a private key.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -17,11 +18,11 @@ struct SigningKey {
   std::string thumbprint{};   // its SHA-1
 };
 
-Outcome<SigningKey> key_from_pem(std::string_view pem);
-Outcome<SigningKey> key_from_pkcs12(std::string_view archive, const std::string& password);
+std::expected<SigningKey, Failure> key_from_pem(std::string_view pem);
+std::expected<SigningKey, Failure> key_from_pkcs12(std::string_view archive, const std::string& password);
 
 // `header` and `claims` are JSON objects.
-Outcome<std::string> sign_jwt(const SigningKey& key, std::string_view header, std::string_view claims);
+std::expected<std::string, Failure> sign_jwt(const SigningKey& key, std::string_view header, std::string_view claims);
 
 std::string to_base64url(std::string_view bytes);
 

@@ -32,22 +32,23 @@ std::string error_code_of(const JsonView& reply) {
 int64_t now() { return std::chrono::system_clock::to_time_t(std::chrono::system_clock::now()); }
 
 Status TokenCache::renew() {
-  Outcome<Token> fresh = fetch_();
+  std::expected<Token, Failure> fresh = fetch_();
   const int64_t time = clock_();
-  if (fresh.failure) {
+  if (!fresh) {
     renew_at_ = std::min(time + kRenewalPause, token_.expires);
-    return fresh.failure;
+    return status_of(fresh);
   }
-  token_ = std::move(fresh.value);
+  token_ = std::move(*fresh);
   token_.expires = std::max(token_.expires, time);
   renew_at_ = token_.expires - std::min(kRenewalMargin, (token_.expires - time + 1) / 2);
   return std::nullopt;
 }
 
-Outcome<std::string> TokenCache::get() {
+std::expected<std::string, Failure> TokenCache::get() {
   const std::lock_guard lock(mutex_);
   if (token_.text.empty() || clock_() >= renew_at_)
-    if (Status failure = renew(); failure && (token_.text.empty() || clock_() >= token_.expires)) return *failure;
+    if (Status failure = renew(); failure && (token_.text.empty() || clock_() >= token_.expires))
+      return std::unexpected(*failure);
   return token_.text;
 }
 
@@ -75,30 +76,32 @@ std::string plain_code(std::string code) {
   return code;
 }
 
-Outcome<std::string> ask(Web& web, const WebRequest& request, std::string_view action) {
-  Outcome<WebResponse> reply = web.send(request);
-  if (reply.failure) return Failure{reply.failure->kind, fmt::format("cannot {}: {}", action, reply.failure->what)};
-  if (reply.value.ok()) return std::move(reply.value.body);
-  reply.value.reason = server_reason(request, reply.value);
-  Failure failure = reply.value.failure(action, error_code_of(JsonView(reply.value.body)));
+std::expected<std::string, Failure> ask(Web& web, const WebRequest& request, std::string_view action) {
+  std::expected<WebResponse, Failure> reply = web.send(request);
+  if (!reply)
+    return std::unexpected(Failure{reply.error().kind, fmt::format("cannot {}: {}", action, reply.error().what)});
+  if (reply->ok()) return std::move(reply->body);
+  reply->reason = server_reason(request, *reply);
+  Failure failure = reply->failure(action, error_code_of(JsonView(reply->body)));
   // It must not pass for the conflict of a write.
   if (failure.kind == Failure::Kind::Conflict) failure.kind = Failure::Kind::Permanent;
-  return failure;
+  return std::unexpected(failure);
 }
 
-Outcome<Token> ask_for_token(Web& web, const WebRequest& request, std::string_view action) {
+std::expected<Token, Failure> ask_for_token(Web& web, const WebRequest& request, std::string_view action) {
   const int64_t asked = now();
-  const Outcome<std::string> body = ask(web, request, action);
-  if (body.failure) return *body.failure;
-  const JsonView reply(body.value);
+  const std::expected<std::string, Failure> body = ask(web, request, action);
+  if (!body) return std::unexpected(body.error());
+  const JsonView reply(*body);
   Token token{reply["access_token"].text(), reply["expires_on"].number().value_or(asked + kRenewalMargin)};
   if (const std::optional<int64_t> seconds = reply["expires_in"].number())
     token.expires = asked + std::clamp<int64_t>(*seconds, 0, INT32_MAX);
   if (!token.text.empty()) return token;
-  return Failure{Failure::Kind::Permanent, fmt::format("cannot {}: the reply holds no token", action)};
+  return std::unexpected(Failure{Failure::Kind::Permanent, fmt::format("cannot {}: the reply holds no token", action)});
 }
 
-Outcome<Token> post_token_form(Web& web, const std::string& url, const Fields& form, std::string_view action) {
+std::expected<Token, Failure> post_token_form(Web& web, const std::string& url, const Fields& form,
+                                              std::string_view action) {
   return ask_for_token(web, {"POST", url, {{"Content-Type", "application/x-www-form-urlencoded"}}, encode_fields(form)},
                        action);
 }
@@ -109,13 +112,13 @@ WebOptions without_proxy(WebOptions options) {
   return options;
 }
 
-Outcome<std::string> read_credential_file(const Environment& environment, std::string_view path,
-                                          std::string_view origin) {
+std::expected<std::string, Failure> read_credential_file(const Environment& environment, std::string_view path,
+                                                         std::string_view origin) {
   const std::string full = path.starts_with("~/") ? environment.get("HOME").append(path.substr(1)) : std::string(path);
-  runtime::FileError error;
-  if (std::optional<std::string> text = runtime::read_file(environment.resolve(full), error)) return std::move(*text);
-  return Failure{Failure::Kind::Permanent, fmt::format("cannot read the file that {} names: {}", origin,
-                                                       runtime::error_text(error.code == 0 ? ENOENT : error.code))};
+  auto text = runtime::read_file(environment.resolve(full));
+  if (text) return std::move(*text);
+  return std::unexpected(Failure{Failure::Kind::Permanent, fmt::format("cannot read the file that {} names: {}", origin,
+                                                                       runtime::error_text(text.error().code))});
 }
 
 }  // namespace pravo::remote::oauth

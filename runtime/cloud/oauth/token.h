@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <mutex>
 #include <string>
@@ -30,18 +31,18 @@ using SharedTokens = CredentialCache<Token>;
 // Any thread may use it.
 class TokenCache {
  public:
-  explicit TokenCache(std::function<Outcome<Token>()> fetch, int64_t (*clock)() = &now)
+  explicit TokenCache(std::function<std::expected<Token, Failure>()> fetch, int64_t (*clock)() = &now)
       : fetch_(std::move(fetch)), clock_(clock) {}
 
   // Renews the token before it expires. If that fails, the old one is used as long as it lasts.
-  Outcome<std::string> get();
+  std::expected<std::string, Failure> get();
   // After a server has refused `text`. True if there is another one now.
   bool replace(const std::string& text);
 
  private:
   Status renew();
 
-  const std::function<Outcome<Token>()> fetch_;
+  const std::function<std::expected<Token, Failure>()> fetch_;
   int64_t (*const clock_)();
   std::mutex mutex_;
   Token token_;
@@ -58,16 +59,17 @@ std::string with_query(std::string_view url, const Fields& fields);
 std::string plain_code(std::string code);
 
 // The body of a successful reply of an identity service. `action` completes "cannot ...".
-Outcome<std::string> ask(Web& web, const WebRequest& request, std::string_view action);
+std::expected<std::string, Failure> ask(Web& web, const WebRequest& request, std::string_view action);
 // The same, for a reply with `access_token`.
-Outcome<Token> ask_for_token(Web& web, const WebRequest& request, std::string_view action);
-Outcome<Token> post_token_form(Web& web, const std::string& url, const Fields& form, std::string_view action);
+std::expected<Token, Failure> ask_for_token(Web& web, const WebRequest& request, std::string_view action);
+std::expected<Token, Failure> post_token_form(Web& web, const std::string& url, const Fields& form,
+                                              std::string_view action);
 
 // For metadata servers, which a proxy cannot reach and should not see.
 WebOptions without_proxy(WebOptions options);
 
 // A failure names `origin`, such as "`credentials`", and not the path: a misplaced secret may stand in its place.
-Outcome<std::string> read_credential_file(const Environment& environment, std::string_view path,
-                                          std::string_view origin);
+std::expected<std::string, Failure> read_credential_file(const Environment& environment, std::string_view path,
+                                                         std::string_view origin);
 
 }  // namespace pravo::remote::oauth

@@ -11,9 +11,9 @@ int64_t test_time = 0;
 
 struct Issuer {
   Issuer() { test_time = 1000; }
-  Outcome<Token> issue() {
+  std::expected<Token, Failure> issue() {
     ++requests;
-    if (down) return Failure{Failure::Kind::Transient, "down"};
+    if (down) return std::unexpected(Failure{Failure::Kind::Transient, "down"});
     return Token{std::to_string(requests), test_time + 3600};
   }
 
@@ -24,35 +24,35 @@ struct Issuer {
 
 TEST_CASE("a token is renewed five minutes before it expires") {
   Issuer issuer;
-  CHECK(issuer.cache.get().value == "1");
+  CHECK(issuer.cache.get().value() == "1");
   test_time += 3299;
-  CHECK(issuer.cache.get().value == "1");
+  CHECK(issuer.cache.get().value() == "1");
   test_time += 1;
-  CHECK(issuer.cache.get().value == "2");
+  CHECK(issuer.cache.get().value() == "2");
 }
 
 TEST_CASE("a token that cannot be renewed is used until it expires") {
   Issuer issuer;
-  CHECK(issuer.cache.get().value == "1");
+  CHECK(issuer.cache.get().value() == "1");
   issuer.down = true;
   test_time += 3595;
-  CHECK(issuer.cache.get().value == "1");
-  CHECK(issuer.cache.get().value == "1");
+  CHECK(issuer.cache.get().value() == "1");
+  CHECK(issuer.cache.get().value() == "1");
   CHECK(issuer.requests == 2);
   test_time += 5;
-  CHECK(issuer.cache.get().failure.has_value());
+  CHECK_FALSE(issuer.cache.get().has_value());
   issuer.down = false;
-  CHECK(issuer.cache.get().value == "4");
+  CHECK(issuer.cache.get().value() == "4");
 }
 
 TEST_CASE("a refused token is replaced once") {
   Issuer issuer;
-  CHECK(issuer.cache.get().value == "1");
+  CHECK(issuer.cache.get().value() == "1");
   CHECK(issuer.cache.replace("1"));
   CHECK(issuer.cache.replace("1"));
-  CHECK(issuer.cache.get().value == "2");
-  TokenCache fixed([]() -> Outcome<Token> { return Token{"same"}; });
-  CHECK_FALSE(fixed.replace(fixed.get().value));
+  CHECK(issuer.cache.get().value() == "2");
+  TokenCache fixed([]() -> std::expected<Token, Failure> { return Token{"same"}; });
+  CHECK_FALSE(fixed.replace(fixed.get().value()));
 }
 
 TEST_CASE("a view of a JSON document that was cut short is empty") {

@@ -171,8 +171,7 @@ std::map<std::string, std::string> used_built_files(const RunContext& context, c
 
 void check_built_files(const RunContext& context, const Plan& plan, Diagnostics& diags) {
   for (const auto& [address, file] : built_files_of(context, plan)) {
-    FileError ignored;
-    const std::optional<std::string> contents = read_file(context.environment.resolve(file.path), ignored);
+    const auto contents = read_file(context.environment.resolve(file.path));
     if (contents && llvm::toHex(md5(*contents), true) == file.md5) continue;
     const auto [use, user] = user_of(context, plan, file);
     // Most updates and commands work without the file. An upload of other contents would succeed, so less evidence

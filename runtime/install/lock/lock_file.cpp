@@ -139,9 +139,8 @@ LockFile parse_lock_file(const SourceManager& sources, FileId file, Diagnostics&
 LockFile read_lock_file(const std::string& directory, SourceManager& sources, Diagnostics& diags) {
   const std::string path =
       directory == "." ? std::string(kLockFileName) : fmt::format("{}/{}", directory, kLockFileName);
-  runtime::FileError error;
-  auto text = runtime::read_file(path, error);
-  if (error.code != 0) diags.emit({}, diag::InvalidLockFile, error.what);
+  auto text = runtime::read_file(path);
+  if (!text && !text.error().is_missing()) diags.emit({}, diag::InvalidLockFile, text.error().what);
   if (!text) return {};
   return parse_lock_file(sources, sources.add(std::string(kLockFileName), std::move(*text)), diags);
 }

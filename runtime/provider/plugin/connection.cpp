@@ -71,17 +71,16 @@ const Module& module() {
 
 void prepare_connections() { module(); }
 
-std::unique_ptr<Connection> open_connection(const ConnectionOptions& options, std::string& fault) {
-  fault = module().fault;
-  return fault.empty() ? std::unique_ptr<Connection>(module().open_connection(options)) : nullptr;
+std::expected<std::unique_ptr<Connection>, std::string> open_connection(const ConnectionOptions& options) {
+  if (!module().fault.empty()) return std::unexpected(module().fault);
+  return std::unique_ptr<Connection>(module().open_connection(options));
 }
 
-std::unique_ptr<Server> open_server(ServerOptions options, std::string& fault) {
-  fault = module().fault;
-  if (!fault.empty()) return nullptr;
+std::expected<std::unique_ptr<Server>, std::string> open_server(ServerOptions options) {
+  if (!module().fault.empty()) return std::unexpected(module().fault);
   std::string socket = options.socket;
   std::unique_ptr<Server> out(module().open_server(std::move(options)));
-  if (out == nullptr) fault = fmt::format("cannot listen on `{}`", socket);
+  if (out == nullptr) return std::unexpected(fmt::format("cannot listen on `{}`", socket));
   return out;
 }
 

@@ -40,38 +40,33 @@ std::string shown(std::string_view line) {
 
 }  // namespace
 
-std::optional<Handshake> parse_handshake(std::string_view line, std::string& fault) {
+std::expected<Handshake, std::string> parse_handshake(std::string_view line) {
   llvm::SmallVector<llvm::StringRef> parts;
   llvm::StringRef(trim(line)).split(parts, '|');
   const std::vector<std::string_view> fields(parts.begin(), parts.end());
-  if (fields.size() < 4) {
-    fault = fmt::format("its first line of output is not a plugin handshake: `{}`", shown(line));
-    return std::nullopt;
-  }
-  if (fields[0] != "1") {
-    fault = fmt::format("it uses plugin handshake version `{}`, but only version 1 is supported", shown(fields[0]));
-    return std::nullopt;
-  }
+  if (fields.size() < 4)
+    return std::unexpected(fmt::format("its first line of output is not a plugin handshake: `{}`", shown(line)));
+  if (fields[0] != "1")
+    return std::unexpected(
+        fmt::format("it uses plugin handshake version `{}`, but only version 1 is supported", shown(fields[0])));
   Handshake out;
   if (fields[1] == "5" || fields[1] == "6") {
     out.protocol = fields[1][0] - '0';
   } else {
-    fault = fmt::format("it uses plugin protocol `{}`, but only versions 5 and 6 are supported", shown(fields[1]));
-    return std::nullopt;
+    return std::unexpected(
+        fmt::format("it uses plugin protocol `{}`, but only versions 5 and 6 are supported", shown(fields[1])));
   }
-  if (fields.size() < 5 || fields[4] != "grpc") {
-    fault = fmt::format("it uses `{}` instead of gRPC", shown(fields.size() < 5 ? "netrpc" : fields[4]));
-    return std::nullopt;
-  }
+  if (fields.size() < 5 || fields[4] != "grpc")
+    return std::unexpected(
+        fmt::format("it uses `{}` instead of gRPC", shown(fields.size() < 5 ? "netrpc" : fields[4])));
   if (fields[2] == "unix" && fields[3].starts_with('/')) {
     out.socket = fields[3];
     out.target = fmt::format("unix:{}", fields[3]);
   } else if (fields[2] == "tcp") {
     out.target = fields[3];
   } else {
-    fault =
-        fmt::format("it listens on an unsupported address: `{}` (network `{}`)", shown(fields[3]), shown(fields[2]));
-    return std::nullopt;
+    return std::unexpected(
+        fmt::format("it listens on an unsupported address: `{}` (network `{}`)", shown(fields[3]), shown(fields[2])));
   }
   // Some plugins put other things there; none is as long as a certificate.
   if (fields.size() > 5 && fields[5].size() > 50) out.certificate = to_pem(fields[5]);
@@ -80,7 +75,7 @@ std::optional<Handshake> parse_handshake(std::string_view line, std::string& fau
 
 PluginProcess::PluginProcess(const LaunchOptions& options) : options_(options), log_(options.on_log_line) {}
 
-std::unique_ptr<PluginProcess> PluginProcess::start(const LaunchOptions& options, std::string& fault) {
+std::expected<std::unique_ptr<PluginProcess>, std::string> PluginProcess::start(const LaunchOptions& options) {
   const int stops = options.stop == nullptr ? 0 : options.stop->load();
   std::unique_ptr<PluginProcess> out(new PluginProcess(options));
   out->supervisor_ = std::thread([process = out.get()] { process->supervise(); });
@@ -90,27 +85,23 @@ std::unique_ptr<PluginProcess> PluginProcess::start(const LaunchOptions& options
     out->changed_.wait_for(lock, std::chrono::milliseconds(100));
     if (out->has_first_line_ || out->ended_) break;
     if (options.stop != nullptr && options.stop->load() > stops)
-      fault = "it was interrupted during startup";
-    else if (std::chrono::steady_clock::now() >= deadline)
-      fault = fmt::format("it did not respond within {} seconds",
-                          std::chrono::duration_cast<std::chrono::seconds>(options.start_timeout).count());
-    if (!fault.empty()) return nullptr;
+      return std::unexpected("it was interrupted during startup");
+    if (std::chrono::steady_clock::now() >= deadline)
+      return std::unexpected(
+          fmt::format("it did not respond within {} seconds",
+                      std::chrono::duration_cast<std::chrono::seconds>(options.start_timeout).count()));
   }
   bool has_line = out->has_first_line_;
   std::string line = out->first_line_;
   lock.unlock();
-  std::optional<Handshake> handshake;
-  if (has_line) handshake = parse_handshake(line, fault);
-  if (handshake) {
-    out->handshake_ = std::move(*handshake);
-    return out;
-  }
-  if (!has_line) {
-    fault = !out->failed_.empty() ? out->failed_ : fmt::format("{} before it was ready", out->ending());
-    std::string words = out->last_words();
-    if (!words.empty()) fault += fmt::format("; its output was:\n{}", words);
-  }
-  return nullptr;
+  if (has_line)
+    return parse_handshake(line).transform([&](Handshake handshake) {
+      out->handshake_ = std::move(handshake);
+      return std::move(out);
+    });
+  std::string fault = !out->failed_.empty() ? out->failed_ : fmt::format("{} before it was ready", out->ending());
+  if (const std::string words = out->last_words(); !words.empty()) fault += fmt::format("; its output was:\n{}", words);
+  return std::unexpected(std::move(fault));
 }
 
 PluginProcess::~PluginProcess() {

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -37,14 +38,14 @@ struct Handshake {
   std::string socket;       // the file of a unix socket, to be removed when the process could not do it itself
 };
 
-// What a plugin may say on the first line of its standard output. Nothing, with `fault`, where it is no handshake, or
+// What a plugin may say on the first line of its standard output. Fails if it is no handshake, or
 // one that this program cannot take up.
-std::optional<Handshake> parse_handshake(std::string_view line, std::string& fault);
+std::expected<Handshake, std::string> parse_handshake(std::string_view line);
 
 class PluginProcess {
  public:
-  // Starts a plugin and waits for its handshake. Null, with `fault`, where there is none.
-  static std::unique_ptr<PluginProcess> start(const LaunchOptions& options, std::string& fault);
+  // Starts a plugin and waits for its handshake. Fails if there is none.
+  static std::expected<std::unique_ptr<PluginProcess>, std::string> start(const LaunchOptions& options);
   // Kills it if it still runs.
   ~PluginProcess();
 

@@ -10,22 +10,18 @@ using namespace pravo::provider;
 
 namespace {
 
-std::string refusal(std::string_view line) {
-  std::string fault;
-  return parse_handshake(line, fault) ? "taken" : fault;
-}
+std::string refusal(std::string_view line) { return parse_handshake(line).error_or("taken"); }
 
 }  // namespace
 
 TEST_CASE("handshakes") {
-  std::string fault;
-  auto plain = parse_handshake("1|5|unix|/tmp/plugin42|grpc|\r\n", fault);
+  auto plain = parse_handshake("1|5|unix|/tmp/plugin42|grpc|\r\n");
   REQUIRE(plain);
   CHECK(plain->protocol == 5);
   CHECK(plain->target == "unix:/tmp/plugin42");
   CHECK(plain->socket == "/tmp/plugin42");
   CHECK(plain->certificate.empty());
-  auto secure = parse_handshake("1|6|tcp|127.0.0.1:1234|grpc|" + std::string(70, 'A') + "|false", fault);
+  auto secure = parse_handshake("1|6|tcp|127.0.0.1:1234|grpc|" + std::string(70, 'A') + "|false");
   REQUIRE(secure);
   CHECK(secure->target == "127.0.0.1:1234");
   CHECK(secure->socket.empty());
@@ -53,19 +49,13 @@ TEST_CASE("of a log only what may explain an end is kept") {
 }
 
 TEST_CASE("a program that cannot be started, or ends too early, is explained") {
-  std::string fault;
   LaunchOptions options;
   options.executable = "/nonexistent/provider";
-  CHECK(PluginProcess::start(options, fault) == nullptr);
-  CHECK(fault.starts_with("it cannot be executed: No such file or directory\n`"));
-  fault.clear();
+  CHECK(PluginProcess::start(options).error_or("").starts_with("it cannot be executed: No such file or directory\n`"));
   options.executable = "/bin/false";
-  CHECK(PluginProcess::start(options, fault) == nullptr);
-  CHECK(fault == "it exited with code 1 before it was ready");
-  fault.clear();
+  CHECK(PluginProcess::start(options).error_or("") == "it exited with code 1 before it was ready");
   options.executable = "/usr/bin/yes";  // writes for ever, as fast as it is read
-  CHECK(PluginProcess::start(options, fault) == nullptr);
-  CHECK(fault == "its first line of output is not a plugin handshake: `y`");
+  CHECK(PluginProcess::start(options).error_or("") == "its first line of output is not a plugin handshake: `y`");
 }
 
 TEST_CASE("certificates are made") {
@@ -77,21 +67,19 @@ TEST_CASE("certificates are made") {
 }
 
 TEST_CASE("providers in a debugger") {
-  std::string fault;
   auto found = parse_reattach(
-      R"({"acme/thing": {"Protocol": "grpc", "ProtocolVersion": 6, "Pid": 1, "Test": true,
+                   R"({"acme/thing": {"Protocol": "grpc", "ProtocolVersion": 6, "Pid": 1, "Test": true,
           "Addr": {"Network": "unix", "String": "/tmp/p"}},
-          "aws": {"Protocol": "grpc", "Pid": 1, "Addr": {"Network": "tcp", "String": "127.0.0.1:9"}}})",
-      fault);
+          "aws": {"Protocol": "grpc", "Pid": 1, "Addr": {"Network": "tcp", "String": "127.0.0.1:9"}}})")
+                   .value();
   REQUIRE(found.size() == 2);
   CHECK(found[0].address == "registry.terraform.io/acme/thing");
   CHECK(found[0].target == "unix:/tmp/p");
   CHECK(found[0].protocol == 6);
   CHECK(found[1].address == "registry.terraform.io/hashicorp/aws");
   CHECK(found[1].protocol == 5);
-  CHECK(fault.empty());
-  CHECK(parse_reattach("[]", fault).empty());
-  CHECK(fault.starts_with("TF_REATTACH_PROVIDERS is not a JSON object"));
-  CHECK(parse_reattach(R"({"aws": {"Protocol": "netrpc"}})", fault).empty());
-  CHECK(fault.starts_with("TF_REATTACH_PROVIDERS does not specify how to connect to"));
+  CHECK(parse_reattach("[]").error_or("").starts_with("TF_REATTACH_PROVIDERS is not a JSON object"));
+  CHECK(parse_reattach(R"({"aws": {"Protocol": "netrpc"}})")
+            .error_or("")
+            .starts_with("TF_REATTACH_PROVIDERS does not specify how to connect to"));
 }

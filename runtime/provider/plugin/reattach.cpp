@@ -23,13 +23,12 @@ std::string full_address(std::string_view text, Dialect dialect) {
 
 }  // namespace
 
-std::vector<PluginOptions> parse_reattach(std::string_view text, std::string& fault, Dialect dialect) {
+std::expected<std::vector<PluginOptions>, std::string> parse_reattach(std::string_view text, Dialect dialect) {
   std::vector<PluginOptions> out;
   auto json = nlohmann::json::parse(text, nullptr, false);
-  if (!json.is_object()) {
-    fault = "TF_REATTACH_PROVIDERS is not a JSON object; start the provider with `-debug` to print the value to use";
-    return out;
-  }
+  if (!json.is_object())
+    return std::unexpected(
+        "TF_REATTACH_PROVIDERS is not a JSON object; start the provider with `-debug` to print the value to use");
   auto string = [](const nlohmann::json& object, const char* name) {
     auto found = object.find(name);
     return found != object.end() && found->is_string() ? found->get<std::string>() : std::string();
@@ -44,12 +43,10 @@ std::vector<PluginOptions> parse_reattach(std::string_view text, std::string& fa
     // It was left out when there was only one.
     plugin.protocol = version.is_number_integer() && version != 0 ? version.get<int>() : 5;
     if (where.empty() || (network != "unix" && network != "tcp") || string(entry, "Protocol") != "grpc" ||
-        (plugin.protocol != 5 && plugin.protocol != 6)) {
-      fault =
+        (plugin.protocol != 5 && plugin.protocol != 6))
+      return std::unexpected(
           fmt::format("TF_REATTACH_PROVIDERS does not specify how to connect to `{}` over gRPC with protocol 5 or 6",
-                      plugin.address);
-      return {};
-    }
+                      plugin.address));
     plugin.target = network == "unix" ? fmt::format("unix:{}", where) : where;
     out.push_back(std::move(plugin));
   }

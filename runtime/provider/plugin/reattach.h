@@ -1,6 +1,7 @@
 // Providers that somebody started in a debugger.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,9 +11,9 @@
 
 namespace pravo::provider {
 
-// The value of TF_REATTACH_PROVIDERS, as a provider that is started with `-debug` prints it. Nothing, with `fault`,
-// where it is malformed.
-std::vector<PluginOptions> parse_reattach(std::string_view json, std::string& fault,
-                                          Dialect dialect = Dialect::NotChosen);
+// The value of TF_REATTACH_PROVIDERS, as a provider that is started with `-debug` prints it. Fails
+// if it is malformed.
+std::expected<std::vector<PluginOptions>, std::string> parse_reattach(std::string_view json,
+                                                                      Dialect dialect = Dialect::NotChosen);
 
 }  // namespace pravo::provider

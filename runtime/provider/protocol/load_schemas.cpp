@@ -71,16 +71,17 @@ const Messages& Plugin::load() {
 }
 
 void Plugin::load_locked() {
-  auto open = [this](std::shared_ptr<const SchemaStore> store, std::string& fault) {
-    schema_ = open_schemas(store, fault);
-    if (schema_) store_ = std::move(store);
-    return schema_.has_value();
+  const auto open = [this](const std::shared_ptr<const SchemaStore>& store) {
+    schema_.reset();
+    return open_schemas(store).transform([&](ProviderSchema schema) {
+      schema_ = std::move(schema);
+      store_ = store;
+    });
   };
-  std::string fault;
   const auto filling = runtime::lock_by_name("schemas of " + options_.address);
   FileCache cache(options_.cache_directory, kSchemas, options_.executable);
   if (std::shared_ptr<const SchemaStore> cached = cache.read_schemas())
-    if (open(std::move(cached), fault) && !may_depend_on_environment(*schema_)) return;
+    if (open(cached) && !may_depend_on_environment(*schema_)) return;
 
   std::unique_ptr<PluginSession> session = open_session(faults_);
   std::string answer;
@@ -94,11 +95,10 @@ void Plugin::load_locked() {
   if (has_errors(faults_)) return;
   Identities identities;
   if (!ask_identities(*session, options_.address, identities, faults_)) return;
-  fault.clear();
   std::shared_ptr<const SchemaStore> store = to_store(response, identities, session->protocol());
-  if (!open(store, fault)) {
+  if (const auto opened = open(store); !opened) {
     Message message;
-    message.summary = fmt::format("the provider `{}` cannot be used: {}", options_.address, fault);
+    message.summary = fmt::format("the provider `{}` cannot be used: {}", options_.address, opened.error());
     faults_.push_back(std::move(message));
     return;
   }

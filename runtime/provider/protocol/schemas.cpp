@@ -149,14 +149,12 @@ std::optional<Schema> read_schema(const SchemaStore& store, SchemaKind kind, std
 
 }  // namespace
 
-std::optional<ProviderSchema> open_schemas(const std::shared_ptr<const SchemaStore>& store, std::string& fault) {
+std::expected<ProviderSchema, std::string> open_schemas(const std::shared_ptr<const SchemaStore>& store) {
   ProviderSchema out;
   std::optional<Schema> provider = read_schema(*store, SchemaKind::Provider, "");
   // A provider without any configuration may leave its schema out.
-  if (!provider && store->find(SchemaKind::Provider, "")) {
-    fault = "its configuration schema is malformed";
-    return std::nullopt;
-  }
+  if (!provider && store->find(SchemaKind::Provider, ""))
+    return std::unexpected("its configuration schema is malformed");
   if (provider)
     out.provider = std::move(provider->block);
   else

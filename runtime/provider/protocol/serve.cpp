@@ -96,8 +96,9 @@ int serve(const std::function<std::unique_ptr<Provider>()>& make, const Intercep
   options.stream_handler = [&](const std::string& method, std::string_view request, const SendEvent& send) {
     return answer_stream(*provider, method, request, send);
   };
-  std::unique_ptr<Server> server = open_server(std::move(options), fault);
-  if (server == nullptr) return 1;
+  const auto server = open_server(std::move(options));
+  fault = server.error_or("");
+  if (!server) return 1;
   std::string line = fmt::format("1|6|unix|{}|grpc|{}\n", socket, certificate);
   if (::write(STDOUT_FILENO, line.data(), line.size()) != static_cast<ssize_t>(line.size())) return 1;
   {

@@ -102,15 +102,14 @@ std::unique_ptr<PluginSession> PluginSession::open(const PluginOptions& options,
   out->address_ = options.address;
   out->interrupts_ = options.stop;
   ConnectionOptions connection;
-  std::string fault;
   if (options.target.empty()) {
     Certificate certificate;
     if (options.environment.get("TF_DISABLE_PLUGIN_TLS").empty()) certificate = make_certificate();
     std::thread preparation(prepare_connections);
-    out->process_ = PluginProcess::start(launch_options(options, certificate), fault);
+    auto process = PluginProcess::start(launch_options(options, certificate));
     preparation.join();
-    if (out->process_ == nullptr) {
-      fault += temporary_directory_advice(options.environment);
+    if (!process) {
+      const std::string fault = process.error() + temporary_directory_advice(options.environment);
       // The first line says what is wrong, the rest is the plugin's own.
       size_t end = fault.find('\n');
       messages.push_back(
@@ -118,6 +117,7 @@ std::unique_ptr<PluginSession> PluginSession::open(const PluginOptions& options,
                 end == std::string::npos ? std::string() : fault.substr(end + 1)));
       return nullptr;
     }
+    out->process_ = std::move(*process);
     const Handshake& handshake = out->process_->handshake();
     out->protocol_ = handshake.protocol;
     connection = {handshake.target, handshake.certificate, certificate.certificate, certificate.key};
@@ -125,11 +125,12 @@ std::unique_ptr<PluginSession> PluginSession::open(const PluginOptions& options,
     out->protocol_ = options.protocol;
     connection.target = options.target;
   }
-  out->connection_ = open_connection(connection, fault);
-  if (out->connection_ == nullptr) {
-    messages.push_back(error(fmt::format("cannot connect to the provider `{}`: {}", options.address, fault)));
+  auto opened = open_connection(connection);
+  if (!opened) {
+    messages.push_back(error(fmt::format("cannot connect to the provider `{}`: {}", options.address, opened.error())));
     return nullptr;
   }
+  out->connection_ = std::move(*opened);
   if (out->process_ != nullptr) {
     // What a provider prints goes through this stream. Nobody reads it, but a pipe that is full would stop the
     // provider.

@@ -161,11 +161,10 @@ class CueDataReader {
 
 }  // namespace
 
-std::optional<std::string> cue_file_to_json(std::string_view text, std::string& why) {
+std::expected<std::string, std::string> cue_file_to_json(std::string_view text) {
   CueDataReader reader(text);
   if (reader.read()) return reader.take_json();
-  why = reader.error();
-  return std::nullopt;
+  return std::unexpected(reader.error());
 }
 
 std::string cue_position_of(std::string_view text, size_t json_offset) {

@@ -20,8 +20,8 @@ class SpecificationStateCodec : public StateCodec {
                               StateSchemas& schemas) const override {
     return format_instance(resource, instance, schemas);
   }
-  std::optional<State> decode_instances(const std::vector<std::string_view>& records, std::string& why) const override {
-    return parse_resources(records, why, cue_addresses());
+  std::expected<State, std::string> decode_instances(const std::vector<std::string_view>& records) const override {
+    return parse_resources(records, cue_addresses());
   }
   const AddressSyntax& addresses() const override { return cue_addresses(); }
   bool has_transactions() const override { return true; }

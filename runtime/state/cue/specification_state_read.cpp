@@ -141,9 +141,8 @@ class SpecificationStateReader {
   }
 
   bool read_cue_file(const BundledFile& file, llvm::function_ref<void(JsonReader&)> read_json) {
-    std::string why;
-    const std::optional<std::string> json = cue_file_to_json(file.text, why);
-    if (!json) return refuse(file.name, why);
+    const std::expected<std::string, std::string> json = cue_file_to_json(file.text);
+    if (!json) return refuse(file.name, json.error());
     JsonReader reader(*json);
     read_json(reader);
     if (format_ != kSpecificationStateVersion) {

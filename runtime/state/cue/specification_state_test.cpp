@@ -87,8 +87,7 @@ TEST_CASE("specification state: deep nesting needs no stack") {
   const std::string json = "{\"a\":" + std::string(kDepth, '[') + std::string(kDepth, ']') + "}";
   std::string text;
   append_cue_file(text, json);
-  std::string why;
-  CHECK(cue_file_to_json(text, why) == json);
+  CHECK(cue_file_to_json(text).value() == json);
 }
 
 TEST_CASE("specification state: file names are safe and distinct") {

@@ -122,12 +122,10 @@ void Runner::take_inputs() {
       context_.ir_text = text;
     } else if (section.kind == "schemas") {
       for (const std::string& name : section.arguments) {
-        std::string fault;
-        auto source = provider::read_schema_file(schema_directory_ + "/" + name, fault);
-        if (source == nullptr)
-          problem(section, fmt::format("cannot read schemas from {}: {}", name, fault));
+        if (auto source = provider::read_schema_file(schema_directory_ + "/" + name))
+          schemas_.add(std::move(*source));
         else
-          schemas_.add(std::move(source));
+          problem(section, fmt::format("cannot read schemas from {}: {}", name, source.error()));
       }
       context_.schemas = &schemas_;
     } else {

@@ -198,13 +198,13 @@ int main() {
   testing::FakeBehaviour b = testing::cloud_behaviour(cloud);
   change_behaviour(b, fault);
   if (const char* file = std::getenv("FAKE_SCHEMAS")) {
-    std::string why;
-    auto schemas = provider::read_schema_file(file, why);
-    if (schemas == nullptr || schemas->find("registry.terraform.io/hashicorp/fake") == nullptr) {
-      say(STDERR_FILENO, why + "\n");
+    const auto schemas = provider::read_schema_file(file);
+    const auto* own = schemas ? (*schemas)->find("registry.terraform.io/hashicorp/fake") : nullptr;
+    if (own == nullptr) {
+      say(STDERR_FILENO, schemas.error_or("") + "\n");
       return 3;
     }
-    b.schema = *schemas->find("registry.terraform.io/hashicorp/fake");
+    b.schema = *own;
   }
   testing::FakeLog log;
   std::unique_ptr<provider::Provider> own = testing::make_fake_provider(b, log);

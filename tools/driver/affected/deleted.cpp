@@ -10,6 +10,7 @@
 #include "frontend/cue/load/module.h"
 #include "frontend/cue/syntax/parse.h"
 #include "frontend/files/file_system.h"
+#include "frontend/files/files.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
 #include "tools/driver/affected/change_index.h"

@@ -75,24 +75,21 @@ Baseline::Baseline(std::string path, const std::vector<std::string>& arguments)
 }
 
 std::string Baseline::read(bool may_be_missing) {
-  runtime::FileError error;
-  const std::optional<std::string> text = runtime::read_file(path_, error);
-  if (error.code != 0) return fmt::format("cannot read the baseline `{}`: {}", path_, runtime::error_text(error.code));
+  const auto text = runtime::read_file(path_);
+  if (!text && !text.error().is_missing())
+    return fmt::format("cannot read the baseline `{}`: {}", path_, runtime::error_text(text.error().code));
   if (may_be_missing && (!text || text->empty())) return {};
   if (!text) return fmt::format("the baseline `{}` does not exist; create it with `-update-baseline`", path_);
-  std::string problem;
-  std::optional<BaselineCounts> counts = parse_baseline(*text, problem);
-  if (!counts) return fmt::format("`{}` is not a valid baseline: {}", path_, problem);
+  std::expected<BaselineCounts, std::string> counts = parse_baseline(*text);
+  if (!counts) return fmt::format("`{}` is not a valid baseline: {}", path_, counts.error());
   counts_ = std::move(*counts);
   return {};
 }
 
 std::string Baseline::write() const {
-  runtime::FileError error;
-  runtime::WriteOptions options;
-  options.new_mode = 0644;
-  if (runtime::write_file_atomic(path_, print_baseline(counts_), options, error)) return {};
-  return fmt::format("cannot write the baseline `{}`: {}", path_, runtime::error_text(error.code));
+  const auto written = runtime::write_file_atomic(path_, print_baseline(counts_), {.new_mode = 0644});
+  return written ? ""
+                 : fmt::format("cannot write the baseline `{}`: {}", path_, runtime::error_text(written.error().code));
 }
 
 // A module outside the root may have other callers, which find other things in it.

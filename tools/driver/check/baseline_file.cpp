@@ -95,16 +95,15 @@ std::string baseline_string(std::string_view text) {
 
 }  // namespace
 
-std::optional<BaselineCounts> parse_baseline(std::string_view text, std::string& problem) {
+std::expected<BaselineCounts, std::string> parse_baseline(std::string_view text) {
   text = without_byte_order_mark(text);
   JsonReader reader(text);
   BaselineCounts counts;
   if (read_baseline_document(reader, counts)) return counts;
   const size_t offset = std::min(reader.offset(), text.size());
   const bool has_conflict = text.find("\n<<<<<<< ") != std::string_view::npos;
-  problem = fmt::format("line {}: {}", std::ranges::count(text.substr(0, offset), '\n') + 1,
-                        has_conflict ? "it has an unresolved merge conflict" : reader.error());
-  return std::nullopt;
+  return std::unexpected(fmt::format("line {}: {}", std::ranges::count(text.substr(0, offset), '\n') + 1,
+                                     has_conflict ? "it has an unresolved merge conflict" : reader.error()));
 }
 
 std::string print_baseline(const BaselineCounts& counts) {

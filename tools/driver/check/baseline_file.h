@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <map>
 #include <optional>
 #include <string>
@@ -22,8 +23,8 @@ struct BaselineKey {
 
 using BaselineCounts = std::map<BaselineKey, size_t>;
 
-// After an error, `problem` gives its line and cause.
-std::optional<BaselineCounts> parse_baseline(std::string_view text, std::string& problem);
+// An error gives its line and cause.
+std::expected<BaselineCounts, std::string> parse_baseline(std::string_view text);
 // Sorted, with one entry on each line, so that changes merge and review well.
 std::string print_baseline(const BaselineCounts& counts);
 

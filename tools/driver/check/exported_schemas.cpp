@@ -108,8 +108,7 @@ class RecentExports {
       source = std::move(known->second);
       files_.erase(known);
     } else {
-      std::string fault;
-      source = provider::read_schema_file(path, fault);
+      source = provider::read_schema_file(path).value_or(nullptr);
     }
     files_.emplace_front(key, source);
     if (files_.size() > kKept) files_.pop_back();
@@ -226,8 +225,7 @@ class Exporter {
           fmt::format("terraform {{\n  required_providers {{\n    p = {{ source = \"{}\" }}\n  }}\n}}\n",
                       address.to_string()));
     const std::string text = run({"providers", "schema", "-json", "-no-color"});
-    std::string malformed;
-    const std::unique_ptr<SchemaSource> source = provider::parse_schemas(text, malformed);
+    const std::unique_ptr<SchemaSource> source = provider::parse_schemas(text).value_or(nullptr);
     if (fault_.empty() && (source == nullptr || source->find(address.to_string()) == nullptr))
       fault_ = fmt::format("`{}` printed no schema for `{}`", program_, address.short_text());
     write(path, text);
@@ -241,8 +239,7 @@ class Exporter {
 
  private:
   void write(const std::string& path, std::string_view text) {
-    runtime::FileError error;
-    if (fault_.empty() && !runtime::write_file_atomic(path, text, {}, error)) fault_ = error.what;
+    if (fault_.empty()) fault_ = runtime::write_file_atomic(path, text).error_or({}).what;
   }
 
   std::string run(const std::vector<std::string>& arguments) {

@@ -24,10 +24,7 @@ MemoryFile::MemoryFile(std::string_view contents) : file_(::memfd_create("compar
 
 std::string MemoryFile::path() const { return fmt::format("/proc/{}/fd/{}", ::getpid(), descriptor()); }
 
-std::string MemoryFile::text() const {
-  runtime::FileError ignored;
-  return runtime::read_file(path(), ignored).value_or("");
-}
+std::string MemoryFile::text() const { return runtime::read_file(path()).value_or(""); }
 
 ChildResult run_child(const std::vector<std::string>& command, const std::string& directory,
                       const Environment& environment, const std::vector<std::string>& variables,

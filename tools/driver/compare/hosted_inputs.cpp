@@ -65,11 +65,11 @@ HostedInputs find_hosted_inputs(const Environment& root) {
   if (host == nullptr) return out;
   const std::string workspace = driver::likely_workspace(*c);
   const auto mode = remote::with_retries({}, [&] { return host->execution_mode(workspace); });
-  if (mode.failure || mode.value == "local") return out;
+  if (!mode || *mode == "local") return out;
   out.runs_remotely = true;
   const auto variables = remote::with_retries({}, [&] { return host->variables(workspace); });
-  if (variables.failure) out.failure = variables.failure->what;
-  add_hosted_variables(variables.value, *c, out);
+  if (!variables) out.failure = variables.error().what;
+  add_hosted_variables(variables.value_or({}), *c, out);
   return out;
 }
 

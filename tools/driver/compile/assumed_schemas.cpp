@@ -89,10 +89,7 @@ class AssumedSchemas : public UninstalledSchemas {
 const ProviderSchema* own_provider_schema(std::string_view address) {
   const builtin::OwnProvider* own = builtin::find_own_provider(address);
   if (own == nullptr) return nullptr;
-  static const std::unique_ptr<SchemaSource> kSchemas = [] {
-    std::string fault;
-    return provider::parse_schemas(std::string(kOwnSchemas), fault);
-  }();
+  static const std::unique_ptr<SchemaSource> kSchemas = provider::parse_schemas(std::string(kOwnSchemas)).value();
   return kSchemas->find(own->address());
 }
 

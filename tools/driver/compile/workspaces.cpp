@@ -46,8 +46,7 @@ std::string current_workspace(const Environment& environment) {
 
 std::string chosen_workspace(const Environment& environment) {
   if (std::string name = environment.get("TF_WORKSPACE"); !name.empty()) return name;
-  runtime::FileError ignored;
-  std::optional<std::string> text = runtime::read_file(data_directory(environment) + "/environment", ignored);
+  const auto text = runtime::read_file(data_directory(environment) + "/environment");
   const std::string_view contents = text ? without_byte_order_mark(*text) : "";
   return llvm::StringRef(contents).ltrim().split('\n').first.rtrim().str();
 }
@@ -91,11 +90,9 @@ bool choose_workspace(std::string_view name, const Environment& environment, Dia
   std::error_code error;
   std::filesystem::create_directories(directory, error);
   std::string path = directory + "/environment";
-  runtime::FileError written;
-  runtime::WriteOptions options;
-  options.new_mode = 0644;
-  if (!error && runtime::write_file_atomic(path, name, options, written)) return true;
-  diags.emit({}, diag::WorkspaceNotWritten, path, runtime::error_text(error ? error.value() : written.code))
+  const int code = error ? error.value() : runtime::write_file_atomic(path, name, {.new_mode = 0644}).error_or({}).code;
+  if (code == 0) return true;
+  diags.emit({}, diag::WorkspaceNotWritten, path, runtime::error_text(code))
       .help(fmt::format("the workspace exists, but is not selected; set TF_WORKSPACE={} instead", name));
   return false;
 }

@@ -245,7 +245,7 @@ std::string format_change_set(Preview change_set) {
          '\n';
 }
 
-std::optional<Preview> parse_change_set(std::string_view text, std::string& error) {
+std::expected<Preview, std::string> parse_change_set(std::string_view text) {
   uint64_t version = 0;
   std::string digest;
   std::string_view contents;
@@ -260,16 +260,17 @@ std::optional<Preview> parse_change_set(std::string_view text, std::string& erro
     else
       file.skip_value();
   });
-  error = version > kChangeSetVersion ? fmt::format("has version {}, which needs a newer pravoc", version)
-                                      : "is damaged or was edited; plan again";
-  if (file.failed() || file.peek() != JsonReader::Token::End || version == 0 || version > kChangeSetVersion ||
-      runtime::sha256_hex(contents) != digest)
-    return std::nullopt;
+  if (version > kChangeSetVersion)
+    return std::unexpected(fmt::format("has version {}, which needs a newer pravoc", version));
+  constexpr std::unexpected kDamaged("is damaged or was edited; plan again");
+  if (file.failed() || file.peek() != JsonReader::Token::End || version == 0 || runtime::sha256_hex(contents) != digest)
+    return kDamaged;
   Preview out;
   out.file_version = version;
   JsonReader reader(contents);
   read_stored(reader, out);
-  return reader.failed() || out.id.empty() ? std::nullopt : std::optional(std::move(out));
+  if (reader.failed() || out.id.empty()) return kDamaged;
+  return out;
 }
 
 }  // namespace pravo::driver

@@ -1,6 +1,7 @@
 // The file of `plan -out=FILE DIR/...` (docs/decisions/change-sets.md).
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,7 +18,7 @@ bool looks_like_change_set(std::string_view text);
 // False for a pipe, which can be read only once.
 bool is_change_set_file(const std::string& path);
 std::string format_change_set(Preview change_set);
-// Nothing if the file is damaged or has a future version, which `error` then says.
-std::optional<Preview> parse_change_set(std::string_view text, std::string& error);
+// Fails if the file is damaged or has a future version.
+std::expected<Preview, std::string> parse_change_set(std::string_view text);
 
 }  // namespace pravo::driver

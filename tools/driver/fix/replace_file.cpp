@@ -12,16 +12,15 @@ std::string obstacle_to_replacing(const std::string& path, std::string_view expe
   // A rename would replace a read-only file too.
   if (::access(path.c_str(), W_OK) != 0) return runtime::error_text(errno);
   if (runtime::is_special_file(path)) return "it is not a regular file";
-  runtime::FileError error;
-  const std::optional<std::string> text = runtime::read_file(path, error);
-  if (error.code != 0) return runtime::error_text(error.code);
+  const auto text = runtime::read_file(path);
+  if (!text && !text.error().is_missing()) return runtime::error_text(text.error().code);
   return text == expected ? "" : "it has changed since it was read";
 }
 
 std::string replace_file(const std::string& path, std::string_view expected, std::string_view text) {
   if (std::string obstacle = obstacle_to_replacing(path, expected); !obstacle.empty()) return obstacle;
-  runtime::FileError error;
-  return runtime::write_file_atomic(path, text, {}, error) ? "" : runtime::error_text(error.code);
+  const auto written = runtime::write_file_atomic(path, text);
+  return written ? "" : runtime::error_text(written.error().code);
 }
 
 }  // namespace pravo::driver

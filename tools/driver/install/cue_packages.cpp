@@ -26,16 +26,13 @@ std::filesystem::path cue_module_root(const std::filesystem::path& directory) {
 
 // True if the file was written.
 bool write_if_changed(const std::filesystem::path& path, const std::string& text, Diagnostics& diags) {
-  runtime::FileError unreadable;
-  if (runtime::read_file(path, unreadable) == text) return false;
+  if (runtime::read_file(path) == text) return false;
   std::error_code made;
   std::filesystem::create_directories(path.parent_path(), made);
-  runtime::FileError error{made.value(), made.message()};
-  runtime::WriteOptions options;
-  options.new_mode = 0644;
-  if (!made && runtime::write_file_atomic(path, text, options, error)) return true;
-  diags.emit({}, diag::PackageNotWritten, printable(path.string()), error.what);
-  return false;
+  const std::string fault =
+      made ? made.message() : runtime::write_file_atomic(path, text, {.new_mode = 0644}).error_or({}).what;
+  if (!fault.empty()) diags.emit({}, diag::PackageNotWritten, printable(path.string()), fault);
+  return fault.empty();
 }
 
 }  // namespace

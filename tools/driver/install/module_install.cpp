@@ -213,12 +213,12 @@ class ModuleLoader {
       tolerate_test_files(*compilation);
       if (compilation->diags.has_errors()) return compilation;
       if (!walk.missing().empty() && !lock_.valid()) {
-        std::string fault;
-        lock_ = install::lock_directory(directory_, ui_, options_.stop, fault);
-        if (!lock_.valid()) {
-          compilation->diags.emit({}, diag::ManifestNotWritten, directory_, fault);
+        auto lock = install::lock_directory(directory_, ui_, options_.stop);
+        if (!lock) {
+          compilation->diags.emit({}, diag::ManifestNotWritten, directory_, lock.error());
           return compilation;
         }
+        lock_ = std::move(*lock);
         // Whoever held the lock may have fetched what was missing.
         manifest_ = read_manifest();
         continue;
@@ -246,8 +246,7 @@ class ModuleLoader {
   std::string manifest_path() const { return directory_ + "/modules.json"; }
 
   ModuleManifest read_manifest() {
-    runtime::FileError error;
-    written_ = runtime::read_file(manifest_path(), error).value_or("");
+    written_ = runtime::read_file(manifest_path()).value_or("");
     return parse_module_manifest(written_).value_or(ModuleManifest());
   }
 
@@ -272,13 +271,11 @@ class ModuleLoader {
     if (text == written_) return true;
     std::error_code made;
     fs::create_directories(directory_, made);
-    runtime::FileError error{made.value(), made ? made.message() : ""};
-    runtime::WriteOptions write_options;
-    write_options.new_mode = 0644;
-    if (!made) runtime::write_file_atomic(manifest_path(), text, write_options, error);
-    if (error.code != 0) diags.emit({}, diag::ManifestNotWritten, directory_, error.what);
+    const std::string fault =
+        made ? made.message() : runtime::write_file_atomic(manifest_path(), text, {.new_mode = 0644}).error_or({}).what;
+    if (!fault.empty()) diags.emit({}, diag::ManifestNotWritten, directory_, fault);
     written_ = std::move(text);
-    return error.code == 0;
+    return fault.empty();
   }
 
   const ModuleInstallOptions& options_;

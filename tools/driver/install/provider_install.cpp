@@ -150,10 +150,9 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
   install::InstallResult result;
   result.ok = true;
   if (!requirements.empty()) {
-    std::string fault;
-    auto lock = install::lock_directory(install_options.directory, ui_, &stop_, fault);
-    if (!lock.valid()) {
-      diags.emit({}, diag::ProviderNotInstalled, requirements[0].address.short_text(), "", fault);
+    const auto lock = install::lock_directory(install_options.directory, ui_, &stop_);
+    if (!lock) {
+      diags.emit({}, diag::ProviderNotInstalled, requirements[0].address.short_text(), "", lock.error());
       return;
     }
     result = install::install_providers(requirements, with_carried_versions(before, requirements), install_options,
@@ -176,13 +175,13 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
   }
   if (!result.ok) return;
   result.lock.writer = settings_.dialect;
-  if (runtime::FileError error; options.unit.empty())
+  if (options.unit.empty()) {
     write_lock(before, result, options, diags);
-  else if (!requirements.empty() &&
-           !runtime::write_file_atomic(
-               fmt::format("{}/{}", data_directory(compilation.environment), install::kLockFileName),
-               result.lock.text(), {}, error))
-    diags.emit({}, diag::LockFileNotWritten, error.what);
+  } else if (!requirements.empty()) {
+    const std::string path = fmt::format("{}/{}", data_directory(compilation.environment), install::kLockFileName);
+    if (const auto written = runtime::write_file_atomic(path, result.lock.text()); !written)
+      diags.emit({}, diag::LockFileNotWritten, written.error().what);
+  }
   if (std::string fault = install::record_own_providers(data_directory(compilation.environment), result.own);
       !fault.empty())
     ui_.say(fmt::format("- cannot record the built-in providers for `pravoc check`: {}", fault));
@@ -214,11 +213,8 @@ void InstallSession::write_lock(const install::LockFile& before, const install::
   if (!result.one_platform.empty())
     diags.emit({}, diag::LockFileOnePlatform, joined(result.one_platform), install::current_platform());
   const std::string path(install::kLockFileName);
-  runtime::FileError error;
-  runtime::WriteOptions write_options;
-  write_options.new_mode = 0644;
-  if (!runtime::write_file_atomic(path, result.lock.text(), write_options, error)) {
-    diags.emit({}, diag::LockFileNotWritten, error.what);
+  if (const auto written = runtime::write_file_atomic(path, result.lock.text(), {.new_mode = 0644}); !written) {
+    diags.emit({}, diag::LockFileNotWritten, written.error().what);
     return;
   }
   if (before.providers.empty())

@@ -18,10 +18,9 @@ bool write_plan_json(Run& run, const runtime::Plan& plan, const affected::Affect
   path /= (root.environment.empty() ? "plan" : root.environment) + ".json";
   const std::string text =
       runtime::plan_json(plan, run.schemas(), document_sources(plan, run.host().environment, run.providers()));
-  runtime::FileError error;
-  if (runtime::write_file_atomic(path, text, {.new_mode = 0600, .durable = false}, error)) return true;
-  run.diags.emit({}, diag::OutputNotWritten, "plan", error.what);
-  return false;
+  const auto written = runtime::write_file_atomic(path, text, {.new_mode = 0600, .durable = false});
+  if (!written) run.diags.emit({}, diag::OutputNotWritten, "plan", written.error().what);
+  return written.has_value();
 }
 
 }  // namespace pravo::driver

@@ -68,10 +68,9 @@ bool check_config_is_new(Run& run, const std::string& path) {
 }
 
 bool write_generated_config(Run& run, const std::string& path, std::string_view text) {
-  runtime::FileError error;
-  if (runtime::write_file_atomic(run.host().environment.resolve(path), text, {}, error)) return true;
-  run.diags.emit({}, diag::OutputNotWritten, "generated configuration", error.what);
-  return false;
+  const auto written = runtime::write_file_atomic(run.host().environment.resolve(path), text);
+  if (!written) run.diags.emit({}, diag::OutputNotWritten, "generated configuration", written.error().what);
+  return written.has_value();
 }
 
 bool generate_missing_config(Run& run, const PlanRequest& request, const std::string& path, Generation& out) {

@@ -55,9 +55,8 @@ class NamedFiles {
     if (fs::is_directory(path, error))
       for (fs::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error))
         if (at->is_regular_file(error)) add(at->path(), false);
-    runtime::FileError ignored;
     if (fs::is_regular_file(path, error))
-      files[path.lexically_relative(root_)] = {runtime::sha256_hex(runtime::read_file(path, ignored).value_or("")),
+      files[path.lexically_relative(root_)] = {runtime::sha256_hex(runtime::read_file(path).value_or("")),
                                                is_code || is_script(path), true, true};
   }
 

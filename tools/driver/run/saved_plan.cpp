@@ -106,8 +106,7 @@ void discard_earlier_plan(const std::string& path, const std::string& state_path
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored) || std::filesystem::equivalent(path, state_path, ignored))
     return;
-  runtime::FileError error;
-  const std::string text = runtime::read_file(path, error).value_or("");
+  const std::string text = runtime::read_file(path).value_or("");
   if (!runtime::looks_encrypted(text) || text.find("\"lineage\"") != std::string::npos) return;
   // As for a plain plan, a link stays.
   if (!std::filesystem::remove(std::filesystem::canonical(path, ignored), ignored))

@@ -215,9 +215,8 @@ bool check_plan_path(Run& run, const std::string& out) {
   // The state of a specification is a directory, and none of its files may be replaced.
   const bool is_state = runtime::lies_in(path, run.state().read_path());
   // An earlier plan of pravoc has been removed.
-  runtime::FileError ignored;
   const bool is_other =
-      is_existing_input(path) && !runtime::is_plan_of_terraform(runtime::read_file(path, ignored).value_or(""));
+      is_existing_input(path) && !runtime::is_plan_of_terraform(runtime::read_file(path).value_or(""));
   if (!is_source && !is_state && !is_other) return true;
   run.diags.emit({}, diag::OutputPathRefused, printable(out),
                  fmt::format("is {} file; specify a different file for -out", is_source  ? "a source"

@@ -79,8 +79,7 @@ Json record_of(const Compilation& compilation) {
 
 // What is recorded; null: nothing is.
 Json read_record(const Compilation& compilation) {
-  runtime::FileError error;
-  Json file = Json::parse(runtime::read_file(backend_record_path(compilation), error).value_or(""), nullptr, false);
+  Json file = Json::parse(runtime::read_file(backend_record_path(compilation)).value_or(""), nullptr, false);
   if (!file.is_object() || !file.contains("backend") || !file["backend"].is_object()) return nullptr;
   return file["backend"];
 }
@@ -179,8 +178,9 @@ bool check_record_readable(const Compilation& compilation, Diagnostics& diags, c
   if (!check_record_access(compilation, diags)) return false;
   const std::string path = backend_record_path(compilation);
   if (std::error_code ignored; !std::filesystem::exists(path, ignored)) return true;
-  runtime::FileError error;
-  const std::string text = runtime::read_file(path, error).value_or("");
+  const auto file = runtime::read_file_or_empty(path);
+  const runtime::FileError error = file.error_or({});
+  const std::string text = file.value_or("");
   if (error.code == 0 && (text.empty() || Json::accept(text))) return true;
   if (!is_plain_utf8(without_byte_order_mark(text)))
     diags.emit({}, diag::StateDamaged, path, kNotPlainUtf8);
@@ -237,9 +237,8 @@ void record_backend(const Compilation& compilation, bool reconfigure, Diagnostic
   make_record_directory(compilation.environment);
   runtime::WriteOptions options;
   options.new_mode = 0644;
-  runtime::FileError error;
-  if (!runtime::write_file_atomic(path, install::go_json(record.dump(2)), options, error))
-    diags.emit(compilation.terraform().root().backend->header, diag::BackendNotRecorded, error.what);
+  if (const auto written = runtime::write_file_atomic(path, install::go_json(record.dump(2)), options); !written)
+    diags.emit(compilation.terraform().root().backend->header, diag::BackendNotRecorded, written.error().what);
 }
 
 }  // namespace pravo::driver

@@ -150,10 +150,10 @@ class CipherBuilder {
     }
     const std::optional<Value> given = value_of(body, known, false);
     if (!given) return nullptr;
-    const remote::Outcome<Value> conformed = remote::conform_settings(known, *given);
-    if (conformed.failure) return refuse(part, *conformed.failure);
+    const std::expected<Value, remote::Failure> conformed = remote::conform_settings(known, *given);
+    if (!conformed) return refuse(part, conformed.error());
 
-    const remote::Settings settings(conformed.value, c_.environment);
+    const remote::Settings settings(*conformed, c_.environment);
     encryption::KeyProvider::Identity identity{address, settings.text(kAlias)};
     if (identity.entry.empty()) identity.entry = address;
     if (const auto [first, added] = entries_.try_emplace(identity.entry, address); !added)
@@ -161,9 +161,9 @@ class CipherBuilder {
     encryption::MadeProvider made = chain != nullptr
                                         ? encryption::make_pbkdf2(std::move(identity), settings, std::move(chain))
                                         : type.make(std::move(identity), settings);
-    if (made.failure) return refuse(part, *made.failure);
-    made.value->redact(scope_.marked_texts());
-    return std::move(made.value);
+    if (!made) return refuse(part, made.error());
+    (*made)->redact(scope_.marked_texts());
+    return std::move(*made);
   }
 
   // A nested block, such as `endpoints`, counts as an argument that is an object.

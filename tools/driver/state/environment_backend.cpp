@@ -37,13 +37,13 @@ bool check_recorded_environment(Compilation& c, const load::BackendBlock& block,
   const remote::BackendKind* kind = remote::find_backend_kind(block.type);
   if (declared.arguments.empty() || kind == nullptr) return diags.error_count() == errors;
   const std::optional<Value> now = conform_block(*kind, declared, diags);
-  const remote::Outcome<Value> before = remote::conform_settings(kind->settings, record.config);
+  const std::expected<Value, remote::Failure> before = remote::conform_settings(kind->settings, record.config);
   if (!now || diags.error_count() > errors) return false;
   const auto is_recorded = [&](const load::BackendArgument& one) {
     const Value* value = now->find(one.name);
-    return value == nullptr || value->equals_raw(*before.value.find(one.name));
+    return value == nullptr || value->equals_raw(*before->find(one.name));
   };
-  if (!before.failure && std::ranges::all_of(declared.arguments, is_recorded)) return true;
+  if (before && std::ranges::all_of(declared.arguments, is_recorded)) return true;
   diags.emit(block.header, diag::BackendNotInitialized, block.type, "has other settings than at `init`")
       .help(advice_to_initialize(c));
   return false;

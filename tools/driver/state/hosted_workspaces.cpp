@@ -33,8 +33,8 @@ bool has_hosted_inputs(remote::hosted::Organization& host, const std::string& wo
                        Diagnostics& diags) {
   const auto variables = remote::with_retries({}, [&] { return host.variables(workspace); });
   Diagnostics missing;
-  if (variables.failure) missing.emit({}, diag::HostedVariables, variables.failure->what);
-  for (const remote::hosted::Variable& variable : variables.value) {
+  if (!variables) missing.emit({}, diag::HostedVariables, variables.error().what);
+  for (const remote::hosted::Variable& variable : variables.value_or({})) {
     for (const VariableInfo& declared : c.program->body(ModuleId(0)).variables) {
       const std::string name(c.names.text(declared.name));
       if (variable.value || !sets_input(variable, name) || is_passed(c, declared.name)) continue;
@@ -61,22 +61,22 @@ bool require_local_execution(const StatePlace& place, const std::string& workspa
   remote::hosted::Organization* host = hosted_organization(place);
   if (host == nullptr) return true;
   const auto mode = remote::with_retries({}, [&] { return host->execution_mode(workspace); });
-  if (mode.failure)
-    diags.emit({}, diag::StateUnreadable, mode.failure->what);
-  else if (mode.value != "local")
-    diags.emit({}, diag::RemoteExecution, host->full_name(workspace), runtime::visible_line(mode.value));
-  return mode.value == "local";
+  if (!mode)
+    diags.emit({}, diag::StateUnreadable, mode.error().what);
+  else if (*mode != "local")
+    diags.emit({}, diag::RemoteExecution, host->full_name(workspace), runtime::visible_line(*mode));
+  return mode == "local";
 }
 
 bool ensure_hosted_workspace(const StatePlace& place, const std::string& workspace, Diagnostics& diags) {
   remote::hosted::Organization* host = hosted_organization(place);
   if (host == nullptr) return true;
   const auto created = remote::with_retries({}, [&] { return host->create(workspace); });
-  if (created.failure) diags.emit({}, diag::StateUnreadable, created.failure->what);
-  if (created.value)
+  if (!created) diags.emit({}, diag::StateUnreadable, created.error().what);
+  if (created.value_or(false))
     diags.emit({}, diag::HostedWorkspace,
                fmt::format("created the workspace `{}`, with local execution", host->full_name(workspace)));
-  return !created.failure;
+  return created.has_value();
 }
 
 std::optional<StateAccess> access_of_run(const StatePlace& place, const std::string& workspace,
@@ -123,14 +123,14 @@ void warn_of_hosted_variables(const StatePlace& place, const std::string& worksp
   if (host == nullptr) return;
   const auto variables = remote::with_retries({}, [&] { return host->variables(workspace); });
   std::string list;
-  for (const remote::hosted::Variable& one : variables.value)
+  for (const remote::hosted::Variable& one : variables.value_or({}))
     list += fmt::format("{}`{}`{}{}", list.empty() ? "" : ", ", runtime::visible_line(one.name),
                         one.is_environment ? " (environment)" : "", one.value ? "" : " (sensitive)");
-  if (variables.failure || !list.empty())
+  if (!variables || !list.empty())
     diags
         .emit({}, diag::HostedVariables,
               fmt::format("the variables of `{}` stay behind: {}", host->full_name(workspace),
-                          variables.failure ? variables.failure->what : list))
+                          !variables ? variables.error().what : list))
         .help(
             "if its runs used them, set them before the next apply: defaults would stand in, which may destroy "
             "objects");
@@ -144,7 +144,7 @@ void warn_of_unused_hosted_variables(const StatePlace& place, const std::string&
   for (const VariableInfo& declared : compilation.program->body(ModuleId(0)).variables) {
     const std::string name(compilation.names.text(declared.name));
     if (std::ranges::none_of(compilation.inputs, [&](const auto& input) { return input.first == declared.name; }) &&
-        std::ranges::any_of(variables.value, [&](const auto& variable) { return sets_input(variable, name); }))
+        variables && std::ranges::any_of(*variables, [&](const auto& variable) { return sets_input(variable, name); }))
       diags
           .emit(declared.range, diag::HostedVariables,
                 fmt::format("this plan destroys objects, and uses the default of `{}` instead of its value in `{}`",

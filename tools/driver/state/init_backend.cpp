@@ -95,11 +95,11 @@ struct BackendTarget {
 
 void compare_with_record(const Compilation& c, const remote::BackendKind& kind, const Value& settings,
                          const RemoteRecord& record, BackendTarget& target) {
-  const remote::Outcome<Value> before = remote::conform_settings(kind.settings, record.config);
-  if (record.type != kind.name || before.failure) return;
+  const std::expected<Value, remote::Failure> before = remote::conform_settings(kind.settings, record.config);
+  if (record.type != kind.name || !before) return;
   bool only_credentials = true;
   for (const remote::Setting& setting : kind.settings) {
-    if (before.value.find(setting.name)->equals_raw(*settings.find(setting.name))) continue;
+    if (before->find(setting.name)->equals_raw(*settings.find(setting.name))) continue;
     target.changed.push_back(fmt::format("`{}`", setting.name));
     only_credentials &= setting.secret || std::ranges::count(kIdentitySettings, setting.name) > 0;
   }
@@ -346,8 +346,8 @@ InitializedBackend initialize_backend(Compilation& c, BackendInitOptions options
   options.repeated.environment = environment_to_initialize(c.environment);
   options.reads_workspace = reads_workspace(c);
   const auto recorded = [&] {
-    runtime::FileError ignored;  // settle_backend() reports it
-    return runtime::read_file(backend_record_path(c), ignored).value_or("");
+    // settle_backend() reports a failure.
+    return runtime::read_file(backend_record_path(c)).value_or("");
   };
   const std::string before = recorded();
   InitializedBackend out = settle_backend(c, options);

@@ -358,7 +358,7 @@ bool StateMigration::retire(const Transfer& transfer) const {
   if (!state || state->serial != transfer.arrived_serial) return false;
   std::error_code failure;
   std::filesystem::rename(source.read_path(), source.read_path() + ".backup", failure);
-  if (runtime::FileError harmless; !failure) runtime::write_file_atomic(source.read_path(), "", {}, harmless);
+  if (!failure) std::ignore = runtime::write_file_atomic(source.read_path(), "");
   return !failure;
 }
 

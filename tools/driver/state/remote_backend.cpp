@@ -65,9 +65,9 @@ const remote::BackendKind* find_kind(const std::string& type, SourceRange range,
 
 std::optional<Value> conform_block(const remote::BackendKind& kind, const load::BackendBlock& block,
                                    Diagnostics& diags) {
-  remote::Outcome<Value> settings = remote::conform_settings(kind.settings, block.object());
-  if (!settings.failure) return std::move(settings.value);
-  report_invalid_setting(block, block.type, *settings.failure, diags);
+  std::expected<Value, remote::Failure> settings = remote::conform_settings(kind.settings, block.object());
+  if (settings) return std::move(*settings);
+  report_invalid_setting(block, block.type, settings.error(), diags);
   return std::nullopt;
 }
 
@@ -81,14 +81,14 @@ std::optional<StatePlace> remote_place(const Compilation& compilation, const std
       type == "cloud" ? selected_environment(process).value_or(RootEnvironment()).workspace : "";
   auto backend =
       remote::configure_backend(*kind, settings, declared.empty() ? process : in_workspace(process, declared));
-  if (backend.failure) {
-    report_invalid_setting(block, type, *backend.failure, diags);
+  if (!backend) {
+    report_invalid_setting(block, type, backend.error(), diags);
     return std::nullopt;
   }
   StatePlace place = default_place(compilation);
   place.type = type;
   place.settings = settings;
-  place.remote = std::move(backend.value);
+  place.remote = std::move(*backend);
   if (place.specification && hosted_organization(place) != nullptr) {
     diags.emit(block.header, diag::NotForSpecification, fmt::format("the `{}` backend", type),
                "its server accepts only Terraform's states; choose another backend");
@@ -119,8 +119,8 @@ std::optional<StatePlace> settled_remote_place(const Compilation& compilation,
   if (!settings) return std::nullopt;
   if (record && is_record_of(*record, *kind, *settings)) {
     std::optional<StatePlace> place = remote_place(compilation, record->type, record->config, *block, diags);
-    const remote::Outcome<Value> recorded = remote::conform_settings(kind->settings, record->config);
-    if (place) place->is_complete = !recorded.failure && recorded.value.equals_raw(*settings);
+    const std::expected<Value, remote::Failure> recorded = remote::conform_settings(kind->settings, record->config);
+    if (place) place->is_complete = recorded && recorded->equals_raw(*settings);
     return place;
   }
   if (!record && !check_record_access(compilation, diags)) return std::nullopt;

@@ -144,8 +144,7 @@ std::string backend_record_path(const Compilation& compilation) {
 }
 
 std::optional<RemoteRecord> read_remote_record(const Compilation& compilation) {
-  runtime::FileError error;
-  const std::optional<std::string> text = runtime::read_file(backend_record_path(compilation), error);
+  const auto text = runtime::read_file(backend_record_path(compilation));
   if (!text) return std::nullopt;
   const Result<Value> file = decode_json(without_byte_order_mark(*text));
   const Value backend = file.ok() ? record_member(*file, "backend") : Value();
@@ -157,8 +156,8 @@ std::optional<RemoteRecord> read_remote_record(const Compilation& compilation) {
 }
 
 bool check_record_access(const Compilation& compilation, Diagnostics& diags) {
-  runtime::FileError error;
-  if (runtime::read_file(backend_record_path(compilation), error) || error.code != EACCES) return true;
+  const runtime::FileError error = runtime::read_file(backend_record_path(compilation)).error_or({});
+  if (error.code != EACCES) return true;
   diags.emit({}, diag::StateUnreadable, error.what)
       .help(
           "`init` makes this file private if the backend's settings hold credentials; give it to this user with "
@@ -189,8 +188,8 @@ bool is_record_of(const RemoteRecord& record, const remote::BackendKind& kind, c
   if (record.type != kind.name) return false;
   if (block_checksum(kind.name, block, record.config) == record.hash) return true;
   if (make_remote_record(kind, block, block).hash == record.hash) return true;
-  const remote::Outcome<Value> recorded = remote::conform_settings(kind.settings, record.config);
-  return !recorded.failure && recorded.value.equals_raw(block);
+  const std::expected<Value, remote::Failure> recorded = remote::conform_settings(kind.settings, record.config);
+  return recorded && recorded->equals_raw(block);
 }
 
 bool write_remote_record(const Compilation& compilation, const RemoteRecord& record, Diagnostics& diags) {
@@ -204,9 +203,8 @@ bool write_remote_record(const Compilation& compilation, const RemoteRecord& rec
   make_record_directory(compilation.environment);
   // It may hold credentials, and a file that is replaced keeps its mode.
   ::chmod(path.c_str(), 0600);
-  runtime::FileError error;
-  if (!runtime::write_file_atomic(path, text, {}, error)) {
-    diags.emit({}, diag::BackendNotRecorded, error.what);
+  if (const auto written = runtime::write_file_atomic(path, text); !written) {
+    diags.emit({}, diag::BackendNotRecorded, written.error().what);
     return false;
   }
   // In an image, one user runs `init` and another the plan.

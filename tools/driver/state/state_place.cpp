@@ -246,9 +246,9 @@ load::LocalBackend resolved_backend(const StatePlace& place) {
 
 std::optional<std::vector<std::string>> list_workspaces(const StatePlace& place, Diagnostics& diags) {
   if (!place.remote) return workspace_names(resolved_backend(place));
-  remote::Outcome<std::vector<std::string>> names = remote::list_workspaces(*place.remote);
-  if (!names.failure) return std::move(names.value);
-  diags.emit({}, diag::StateUnreadable, names.failure->what);
+  std::expected<std::vector<std::string>, remote::Failure> names = remote::list_workspaces(*place.remote);
+  if (names) return std::move(*names);
+  diags.emit({}, diag::StateUnreadable, names.error().what);
   return std::nullopt;
 }
 

@@ -52,9 +52,8 @@ bool fill_workspace(WorkspaceRequest options, const StatePlace& place, runtime::
 // The state that -state names, plain or encrypted. Nothing after a diagnostic.
 std::optional<runtime::State> read_named_state(const std::string& path, const StatePlace& place, Diagnostics& diags) {
   runtime::StateBackend backend = runtime::local_backend({path, "", "", place.specification});
-  runtime::FileError ignored;
   if (place.cipher && !runtime::is_special_file(path) &&
-      runtime::looks_encrypted(runtime::read_file(path, ignored).value_or("")))
+      runtime::looks_encrypted(runtime::read_file(path).value_or("")))
     backend.cipher = place.cipher;
   runtime::StateManager source(std::move(backend));
   std::optional<runtime::State> state = source.read(diags);

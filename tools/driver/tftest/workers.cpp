@@ -16,7 +16,8 @@ namespace {
 // A test needs no backend, so a state that cannot be read is no error.
 const runtime::State* state_of_root(const SuiteContext& suite) {
   std::call_once(suite.reads_root_state, [&] {
-    const StateHost quiet{suite.host, suite.settings.variables, {}, [](const SourceManager&, const Diagnostics&) {}};
+    const Host& host = suite.host;
+    const StateHost quiet{host, suite.settings.variables, {}, [](const SourceManager&, const Diagnostics&) {}};
     if (std::optional<ReadState> read = read_state(quiet, "")) suite.root_state = std::move(read->state);
   });
   return suite.root_state ? &*suite.root_state : nullptr;

@@ -183,8 +183,7 @@ void note_remote_outputs(const runtime::State& state) {
 
 // The backup of a local state still holds what the last apply has removed.
 std::vector<RecordedSecret> audit_backup(const std::string& path, provider::Registry& providers) {
-  runtime::FileError error;
-  const std::optional<std::string> text = runtime::read_file(path, error);
+  const auto text = runtime::read_file(path);
   Diagnostics ignored;
   std::optional<runtime::State> state =
       text && !runtime::looks_encrypted(*text) ? driver::parse_any_state(*text, path, ignored) : std::nullopt;
@@ -203,15 +202,13 @@ std::optional<Json> audit_one(const AuditOptions& options, Session& session) {
   bool has_state = true;
   bool is_encrypted = false;
   if (!options.path.empty()) {
-    runtime::FileError error;
-    std::optional<std::string> text = runtime::read_file(options.path, error);
-    if (!text) {
-      std::string reason = error.code != 0 ? error.what : fmt::format("file `{}` does not exist", options.path);
-      report_error(session, diag::UnusableInput.kind, reason);
+    auto file = runtime::read_file(options.path);
+    if (!file) {
+      report_error(session, diag::UnusableInput.kind, file.error().what);
       return {};
     }
-    is_encrypted = runtime::looks_encrypted(*text);
-    text = driver::plain_text(state_host(session), std::move(*text), options.path);
+    is_encrypted = runtime::looks_encrypted(*file);
+    const std::optional<std::string> text = driver::plain_text(state_host(session), std::move(*file), options.path);
     if (!text) return {};
     if (runtime::looks_like_plan(*text)) {
       if (std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags)) {

@@ -48,8 +48,7 @@ std::string variable_argument(const frontend::VarArgument& argument, std::vector
   if (!argument.is_file) return "-var=" + argument.text;
   const bool is_descriptor = argument.text.starts_with("/dev/fd/") || argument.text == "/dev/stdin";
   if (!is_descriptor && !runtime::is_special_file(argument.text)) return "-var-file=" + argument.text;
-  runtime::FileError error;
-  const std::optional<std::string> text = runtime::read_file(argument.text, error);
+  const auto text = runtime::read_file(argument.text);
   if (!text) throw CLI::ValidationError(fmt::format("cannot read `{}`", printable(argument.text)));
   return "-var-file=" + copies.emplace_back(*text).path();
 }

@@ -44,9 +44,8 @@ class RootProgress : private SessionOfRoot, public TextUi {
 };
 
 std::optional<driver::Preview> read_change_set(const RunOptions& options, Session& session) {
-  runtime::FileError ignored;
   std::optional<driver::Preview> out =
-      open_change_set(runtime::read_file(options.plan_file, ignored).value_or(""), options.plan_file, session);
+      open_change_set(runtime::read_file(options.plan_file).value_or(""), options.plan_file, session);
   if (!out) return out;
   if (out->file_version != driver::kChangeSetVersion) {
     report_error(session, diag::PlanVersion.kind,
@@ -105,11 +104,10 @@ std::optional<driver::Preview> preview_and_ask(const RunOptions& options, Sessio
 }  // namespace
 
 std::optional<driver::Preview> open_change_set(std::string_view text, const std::string& path, Session& session) {
-  std::string error;
-  std::optional<driver::Preview> out = driver::parse_change_set(text, error);
-  if (!out)
-    report_error(session, diag::PlanUnreadable.kind, fmt::format("the change set `{}` {}", printable(path), error));
-  return out;
+  std::expected<driver::Preview, std::string> out = driver::parse_change_set(text);
+  if (out) return std::move(*out);
+  report_error(session, diag::PlanUnreadable.kind, fmt::format("the change set `{}` {}", printable(path), out.error()));
+  return std::nullopt;
 }
 
 bool run_deployment(const RunOptions& options, Session& session) {

@@ -67,8 +67,8 @@ bool write_proposed_moves(const driver::Preview& preview, const std::string& nam
                       path));
   }
   for (const auto& [path, text] : files) {
-    if (runtime::FileError error; !runtime::write_file_atomic(path, text, {.new_mode = 0644}, error))
-      return refuse(error.what);
+    if (const auto written = runtime::write_file_atomic(path, text, {.new_mode = 0644}); !written)
+      return refuse(written.error().what);
     print_note(fmt::format("`{}` has the proposed moves, and this preview does not; review them, and plan again",
                            printable(path)));
   }
@@ -101,8 +101,8 @@ driver::PathOfSource paths_of_unit(const affected::AffectedRoot& root, const dri
 }
 
 bool save_change_set(const driver::Preview& preview, const RunOptions& options, Session& session) {
-  if (runtime::FileError error; !runtime::write_file_atomic(options.out, format_change_set(preview), {}, error)) {
-    report_error(session, diag::OutputPathRefused.kind, error.what);
+  if (const auto written = runtime::write_file_atomic(options.out, format_change_set(preview)); !written) {
+    report_error(session, diag::OutputPathRefused.kind, written.error().what);
     return false;
   }
   if (preview.has_all_plans() && !options.json && !options.markdown)

@@ -237,11 +237,10 @@ class PackageWork {
       }
     }
     if (merged.providers != lock_.providers) {
-      runtime::FileError error;
-      runtime::WriteOptions write_options;
-      write_options.new_mode = 0644;
-      if (!runtime::write_file_atomic(std::string(install::kLockFileName), merged.text(), write_options, error))
-        compilation_->diags.emit({}, diag::LockFileNotWritten, error.what);
+      const auto written =
+          runtime::write_file_atomic(std::string(install::kLockFileName), merged.text(), {.new_mode = 0644});
+      if (!written)
+        compilation_->diags.emit({}, diag::LockFileNotWritten, written.error().what);
       else
         ui_.say("Added checksums to the lock file. Review the changes in .terraform.lock.hcl.");
     } else {
@@ -269,10 +268,10 @@ class PackageWork {
   static bool is_cached(const install::InstallOptions& options, const install::ProviderAddress& address,
                         const install::ProviderLock& lock) {
     if (options.cache.empty()) return false;
-    std::string ignored;
     const std::string package =
         install::package_directory(options.cache, address, lock.version.to_string(), options.platform);
-    return install::has_hash(lock.hashes, install::package_hash(package, options.stop, ignored));
+    const auto hash = install::package_hash(package, options.stop);
+    return hash && install::has_hash(lock.hashes, *hash);
   }
 
   // Reports; always false.
@@ -309,10 +308,9 @@ class PackageWork {
     if (auto locked = lock_.providers.find(requirement.address); locked != lock_.providers.end())
       return locked->second.version;
     const std::string name = requirement.address.short_text();
-    install::SourceFault fault;
-    auto versions = source_->versions(requirement.address, fault);
+    auto versions = source_->versions(requirement.address);
     if (!versions) {
-      compilation_->diags.emit({}, diag::ProviderNotFound, name, fault.text);
+      compilation_->diags.emit({}, diag::ProviderNotFound, name, versions.error().text);
       return std::nullopt;
     }
     std::erase_if(*versions, [&](const Version& version) { return !accepts(requirement, version); });

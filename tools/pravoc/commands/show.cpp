@@ -112,14 +112,10 @@ void run_show(const ShowOptions& options, Session& session) {
                                                                : "summary"));
   };
   if (options.plan || (!options.path.empty() && !driver::is_state_directory(options.path))) {
-    runtime::FileError error;
-    std::optional<std::string> text = runtime::read_file(options.path, error);
-    if (!text) {
-      std::string why = error.code != 0 ? error.what : fmt::format("file `{}` does not exist", options.path);
-      return report_error(session, diag::UnusableInput.kind, why);
-    }
-    if (driver::looks_like_change_set(*text)) return show_change_set(*text, options, session);
-    text = driver::plain_text(state_host(session), std::move(*text), options.path);
+    auto file = runtime::read_file(options.path);
+    if (!file) return report_error(session, diag::UnusableInput.kind, file.error().what);
+    if (driver::looks_like_change_set(*file)) return show_change_set(*file, options, session);
+    std::optional<std::string> text = driver::plain_text(state_host(session), std::move(*file), options.path);
     if (!text) return;
     if (options.plan || runtime::looks_like_plan(*text) || runtime::is_plan_of_terraform(*text)) {
       std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags);

@@ -33,9 +33,8 @@ std::optional<std::string> read_source(const std::string& path, Session& session
   if (path == "-") {
     if (read_all(std::cin, text) == InputEnd::TooLong) return fail(too_long_message(false));
   } else {
-    runtime::FileError error;
-    std::optional<std::string> contents = runtime::read_file(path, error);
-    if (!contents) return fail(error.code != 0 ? error.what : fmt::format("file `{}` does not exist", path));
+    auto contents = runtime::read_file(path);
+    if (!contents) return fail(contents.error().what);
     text = std::move(*contents);
   }
   if (text.find_first_not_of(" \t\r\n") == std::string::npos)

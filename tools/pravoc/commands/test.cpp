@@ -76,10 +76,10 @@ bool write_junit_report(const TestOptions& options, const std::string& directory
   runtime::WriteOptions how;
   how.new_mode = 0644;
   how.durable = false;
-  runtime::FileError error;
-  if (runtime::write_file_atomic(options.junit, render_test_junit(suites), how, error)) return true;
+  const auto written = runtime::write_file_atomic(options.junit, render_test_junit(suites), how);
+  if (written) return true;
   Diagnostics diags;
-  diags.emit({}, diag::OutputNotWritten, "JUnit report", error.what);
+  diags.emit({}, diag::OutputNotWritten, "JUnit report", written.error().what);
   ui.report(diags);
   return false;
 }

@@ -14,12 +14,13 @@ namespace {
 
 // The path may be a slip for the state or the plan.
 void write_trace(const std::string& path, const runtime::Timeline& timeline, Diagnostics& diags) {
-  runtime::FileError error;
-  const std::string old = runtime::is_special_file(path) ? "" : runtime::read_file(path, error).value_or("");
+  const std::string old = runtime::is_special_file(path) ? "" : runtime::read_file(path).value_or("");
   if (!old.empty() && !old.starts_with(R"({"traceEvents")"))
     diags.emit({}, diag::OutputPathRefused, printable(path), "exists and is no trace; give -timings-out another file");
-  else if (!runtime::write_file_atomic(path, format_trace(timeline), {.new_mode = 0644, .durable = false}, error))
-    diags.emit({}, diag::OutputNotWritten, "trace", error.what);
+  else if (const auto written =
+               runtime::write_file_atomic(path, format_trace(timeline), {.new_mode = 0644, .durable = false});
+           !written)
+    diags.emit({}, diag::OutputNotWritten, "trace", written.error().what);
 }
 
 }  // namespace

@@ -73,8 +73,7 @@ InputHistory::InputHistory() {
 std::vector<std::string> InputHistory::read() const {
   std::vector<std::string> out;
   if (path_.empty()) return out;
-  runtime::FileError ignored;
-  std::string text = runtime::read_file(path_, ignored).value_or("");
+  std::string text = runtime::read_file(path_).value_or("");
   for (size_t at = 0; at < text.size();) {
     size_t end = std::min(text.find('\n', at), text.size());
     if (end > at) out.push_back(text.substr(at, end - at));

@@ -39,8 +39,7 @@ bool has_name_of_input(const std::filesystem::path& path) {
 bool holds_other_than_output(const std::filesystem::path& path, bool any_form) {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored)) return false;
-  runtime::FileError error;
-  const std::optional<std::string> text = runtime::read_file(path.native(), error);
+  const auto text = runtime::read_file(path.native());
   if (!text || runtime::looks_like_plan(*text)) return true;
   if (text->empty()) return false;
   const nlohmann::json document = nlohmann::json::parse(*text, nullptr, false);

@@ -33,10 +33,8 @@ std::optional<std::string> address_before_comment(std::string_view line, const A
 }
 
 void read_addresses(const std::string& path, const AddressSyntax& syntax, std::vector<std::string>& addresses) {
-  runtime::FileError error;
-  const std::optional<std::string> text = runtime::read_file(path, error);
-  if (!text)
-    throw CLI::ValidationError(printable(error.code != 0 ? error.what : fmt::format("file `{}` does not exist", path)));
+  const auto text = runtime::read_file(path);
+  if (!text) throw CLI::ValidationError(printable(text.error().what));
   if (is_wide_text(*text))
     throw CLI::ValidationError(fmt::format("cannot read `{}`: {}", printable(path), kNotPlainUtf8));
   llvm::StringRef rest(without_byte_order_mark(*text));

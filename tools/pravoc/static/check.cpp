@@ -51,14 +51,13 @@ struct CheckFlags {
 
 bool read_schema_files(const CheckFlags& options, std::vector<std::shared_ptr<SchemaSource>>& out, Session& session) {
   for (const std::string& path : options.schema_files) {
-    std::string fault;
-    std::shared_ptr<SchemaSource> source = provider::read_schema_file(path, fault);
-    if (source == nullptr) {
+    auto source = provider::read_schema_file(path);
+    if (!source) {
       report_error(session, diag::UnusableInput.kind,
-                   fmt::format("`{}` is not valid output of `providers schema -json`: {}", path, fault));
+                   fmt::format("`{}` is not valid output of `providers schema -json`: {}", path, source.error()));
       return false;
     }
-    out.push_back(std::move(source));
+    out.push_back(std::move(*source));
   }
   return true;
 }

@@ -9,6 +9,7 @@
 #include "ir/schema/schema.h"
 #include "runtime/exec/core/value_tracer.h"
 #include "runtime/plan/change.h"
+#include "runtime/plan/plan.h"
 
 namespace pravo::runtime {
 
