@@ -230,7 +230,8 @@ class BackendCase(unittest.TestCase):
             checkout.run("force-unlock", "-force", run.awaited_id(), code=None)
         if "state-locked" not in run.finish(None).diagnostics("error"):
             return run.finish(code)
-        checkout.run("force-unlock", "-force", run.result.lock_id)
+        # The first `force-unlock` may have worked just after the run's last look.
+        checkout.run("force-unlock", "-force", run.result.lock_id, code=None)
         return checkout.run(*arguments, code=code)
 
 

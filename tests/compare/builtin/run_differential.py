@@ -109,11 +109,19 @@ def create_objects(sides):
             for i, (t, changes) in enumerate(wanted) if f"o{i}" in records]
 
 
+def with_own_file(side, record, name):
+    """The record under another name. pravoc replaces no file that a second address manages, so each has a copy."""
+    copy = json.loads(json.dumps(record).replace(f"made/{record['name']}", f"made/{name}")) | {"name": name}
+    if file := attributes(copy).get("filename"):
+        (side.path / file).unlink(missing_ok=True)
+        (side.path / file).hardlink_to(side.path / attributes(record)["filename"])
+    return copy
+
+
 def compare_plans(sides, cases):
     """Plans (description, type, changed arguments, state record) with both. Returns the built-in provider's actions."""
-    text = LATER + "".join(resource(t, f"c{i}", changes, record["name"])
-                           for i, (_, t, changes, record) in enumerate(cases))
-    records = [{**case[3], "name": f"c{i}"} for i, case in enumerate(cases)]
+    records = [with_own_file(sides[0], case[3], f"c{i}") for i, case in enumerate(cases)]
+    text = LATER + "".join(resource(t, f"c{i}", changes) for i, (_, t, changes, _) in enumerate(cases))
     plans = [side.plan(text, records) for side in sides]
     for i, (what, _, _, record) in enumerate(cases):
         changes = [plan[f"c{i}"] for plan in plans]

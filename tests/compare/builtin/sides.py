@@ -39,9 +39,6 @@ class Side(Project):
             self.must("init")
             assert self.read(".terraform.lock.hcl").count("provider ") == len(PROVIDERS)
 
-    def attempt(self, *arguments):
-        return self.run(*arguments, code=None)
-
     def must(self, *arguments):
         return self.run(*arguments).stdout
 

@@ -35,6 +35,7 @@ from scenario import split
 
 HERE = pathlib.Path(__file__).parent
 SHOWN = 12  # differences of a document
+LOSSES = {"dynamodb": ["aws_dynamodb_table.orders"], "s3": ["aws_s3_bucket.east"]}  # what the second step replaces
 
 
 class Service:
@@ -131,12 +132,12 @@ class Run:
                 without_forgotten(document)
         self.note(what, without_differences(document))
 
-    def plan(self, what):
-        self.call("plan", "-out=saved", "-input=false")
+    def plan(self, what, *options):
+        self.call("plan", "-out=saved", "-input=false", *options)
         self.show(what, "saved")
 
-    def step(self, name):
-        self.plan(f"{name}: plan")
+    def step(self, name, *options):
+        self.plan(f"{name}: plan", *options)
         self.call("apply", "saved")
         state = state_of(self.directory / "terraform.tfstate", ignored=["pravo_write_only"])
         self.note(f"{name}: state file", {"outputs": state["outputs"], "resources": by_address(state["resources"])})
@@ -151,7 +152,8 @@ class Run:
         self.step("create")
         for service in services:
             (self.directory / f"{service.name}.tf").write_text(service.second)
-        self.step("change")
+        losses = [address for service in services for address in LOSSES.get(service.name, [])]
+        self.step("change", *(f"-allow-destroy={address}" for address in losses if self.name == "pravoc"))
         for service in services:
             self.server.run(service.by_hand)
         self.step("by hand")

@@ -247,7 +247,8 @@ class Editor:
         block = self.any_block()
         address = self.pick(block.instances())
         # A filter may leave the instance out, and a target that matches nothing is an error.
-        require(not isinstance(block, Resource) or address in block.labels())
+        inside = [r for r in self.config.resources if r is block or block in r.ancestors()]
+        require(not inside or any(name.startswith(address) for r in inside for name in r.labels()))
         if block.repeat and self.rng.random() < 0.5:
             address = address[:address.rindex("[")]
         self.step.options.append(f"-target={address}")

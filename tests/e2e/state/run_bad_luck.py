@@ -4,6 +4,7 @@
 """Full disks, read-only directories, states that are replaced, cut short or newer, dead locks, two runs at once, interrupts: each
 ends with a message that says what to do, and nothing is lost.
 """
+import contextlib
 import functools
 import json
 import os
@@ -112,7 +113,12 @@ resource "terraform_data" "slow" {
 }
 """)
     process = start(path, *APPLY, "-var=n=2")
-    written = wait_until(lambda: len(existing(path) & recorded(path)) == 2)
+
+    def has_both():
+        # The state is written in place, so a read without the lock may get half of a write.
+        with contextlib.suppress(json.JSONDecodeError):
+            return len(existing(path) & recorded(path)) == 2
+    written = wait_until(has_both)
     (path / "end").touch()
     expect("the state is written meanwhile", written, end(process))
 

@@ -31,7 +31,7 @@ class Grants(ProjectCase):
         self.apply("-parallelism=1")
         self.pravoc("plan", "-incremental")
         self.write(ROLE + grant("a"))
-        self.apply("-incremental", "-allow-destroy=postgresql_grant.b")
+        self.pravoc("destroy", "-auto-approve", "-target=postgresql_grant.b")
         self.assertRegex(self.apply("-incremental").stdout, "# postgresql_grant.a (will|must) be")
         self.pravoc("plan", "-incremental")
         self.assertIn("2 not read", self.out("plan", "-incremental"))
