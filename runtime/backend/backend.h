@@ -76,7 +76,7 @@ class StateLock {
   struct Attempt {
     bool acquired = false;
     LockInfo other;   // the current holder; if `acquired`, one that died without releasing it. The id may be empty
-    FileError error;  // the lock does not work, so there is no point in waiting
+    FileError error;  // the lock does not work; EAGAIN if its store is out of reach for now
     bool may_be_ending = false;  // the holder has a lease, and has not been seen to renew it
   };
 

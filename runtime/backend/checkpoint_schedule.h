@@ -12,6 +12,10 @@ class CheckpointSchedule {
  public:
   using Clock = std::chrono::steady_clock;
 
+  // Terraform writes a local state after each operation, so a killed pravoc must not leave it far behind.
+  static constexpr std::chrono::milliseconds kLocalInterval{100};
+  static constexpr std::chrono::milliseconds kRemoteInterval{5000};
+
   CheckpointSchedule(Clock::time_point start, Clock::duration shortest_interval)
       : shortest_interval_(shortest_interval), interval_(shortest_interval), last_write_(start) {}
 

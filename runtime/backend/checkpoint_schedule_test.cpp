@@ -42,6 +42,19 @@ TEST_CASE("results in quick succession share a checkpoint") {
   CHECK(writes_for({1, 2, 3, 6, 7}, false) == std::vector{15});
 }
 
+TEST_CASE("a local state has a result after a tenth of a second, unless writing it is slow") {
+  using std::chrono::milliseconds;
+  using Time = CheckpointSchedule::Clock::time_point;
+  for (const auto& [took, due] : {std::pair{2, 102}, std::pair{50, 1050}}) {
+    CheckpointSchedule schedule({}, CheckpointSchedule::kLocalInterval);
+    schedule.begin_write({});
+    schedule.end_write(Time(milliseconds(took)));
+    schedule.add_result(Time(milliseconds(took)));
+    CHECK_FALSE(schedule.is_due(Time(milliseconds(due - 1)), true));
+    CHECK(schedule.is_due(Time(milliseconds(due)), true));
+  }
+}
+
 TEST_CASE("expedited results share a write after a pause of a second, or as long as the last write") {
   const auto at = [](int milliseconds) {
     return CheckpointSchedule::Clock::time_point{std::chrono::milliseconds(milliseconds)};

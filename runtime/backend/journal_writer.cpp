@@ -260,7 +260,9 @@ class JournalWriter : public StateWriter {
   bool failed_ = false;
   std::atomic<bool> lost_ = false;  // an intent did not reach the disk
   Diagnostics checkpoint_failures_;
-  CheckpointSchedule schedule_{std::chrono::steady_clock::now(), std::chrono::seconds(file_.is_remote() ? 5 : 1)};
+  CheckpointSchedule schedule_{std::chrono::steady_clock::now(), file_.is_remote()
+                                                                     ? CheckpointSchedule::kRemoteInterval
+                                                                     : CheckpointSchedule::kLocalInterval};
   uint64_t checkpoint_position_ = 0;
   bool told_lost_lock_ = false;
 };

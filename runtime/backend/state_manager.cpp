@@ -39,10 +39,14 @@ bool StateManager::lock(std::string_view operation, std::chrono::milliseconds ti
   set_operation(operation);
   const auto start = std::chrono::steady_clock::now();
   lock_deadline_ = start + timeout;
+  LockInfo own;
+  bool is_in_outage = false;
   for (unsigned attempt = 1;; ++attempt) {
-    const auto [acquired, holder, error, may_be_ending] =
-        backend_.lock->try_acquire({new_uuid(), std::string(operation), user_at_host(),
-                                    format_utc(std::chrono::system_clock::now()), backend_.job});
+    // A request whose reply was lost may have taken the lock, so the next one has the same id.
+    if (!is_in_outage)
+      own = {new_uuid(), std::string(operation), user_at_host(), format_utc(std::chrono::system_clock::now()),
+             backend_.job};
+    const auto [acquired, holder, error, may_be_ending] = backend_.lock->try_acquire(own);
     if (acquired) {
       if (holder.id.empty()) return true;
       auto report = diags.emit({}, diag::LockLeftBehind, write_path(), visible_line(holder.who),
@@ -55,7 +59,10 @@ bool StateManager::lock(std::string_view operation, std::chrono::milliseconds ti
       if (is_remote() && !holder.job.empty()) report.note({}, visible_line("its CI job is " + holder.job));
       return true;
     }
-    if (error.code != 0) {
+    const auto now = std::chrono::steady_clock::now();
+    const bool is_stopped = stop != nullptr && *stop > 0;
+    is_in_outage = attempt > 1 && is_remote() && error.code == EAGAIN && now < *lock_deadline_ && !is_stopped;
+    if (error.code != 0 && !is_in_outage) {
       auto report = diags.emit({}, diag::StateLockFailed, error.what);
       if (is_remote()) return false;
       const bool read_only = error.code == EACCES || error.code == EPERM || error.code == EROFS;
@@ -71,9 +78,8 @@ bool StateManager::lock(std::string_view operation, std::chrono::milliseconds ti
             "state");
       return false;
     }
-    const auto now = std::chrono::steady_clock::now();
     const auto deadline = may_be_ending ? std::max(*lock_deadline_, start + kLongestWaitForLease) : *lock_deadline_;
-    if (now >= deadline || (stop != nullptr && *stop > 0)) {
+    if (now >= deadline || is_stopped) {
       auto report = diags.emit({}, diag::StateLocked, write_path());
       if (!holder.id.empty() || is_remote()) note_holder(report, holder);
       if (!holder.id.empty() && is_remote())

@@ -46,10 +46,10 @@ runtime::StateLock::Attempt RemoteLock::request(const LockInfo& info, const Lock
   if (!attempt) {
     // A request whose reply was lost may have taken it.
     const bool may_be_left = uncertain && client_->unlock().has_value();
-    return {
-        false,
-        {},
-        {EIO, attempt.error().what + (may_be_left ? fmt::format("; a lock with the id {} may be left", info.id) : "")}};
+    return {false,
+            {},
+            {attempt.error().kind == Failure::Kind::Transient ? EAGAIN : EIO,
+             attempt.error().what + (may_be_left ? fmt::format("; a lock with the id {} may be left", info.id) : "")}};
   }
   if (!attempt->acquired) return {false, attempt->holder, {}};
   held_ = true;

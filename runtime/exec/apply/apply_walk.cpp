@@ -386,7 +386,8 @@ Step<> ApplyWalk::run_managed(TaskId id, Planned& planned) {
   provider = with_double(provider, config_of(node(id)), change.address,
                          action == Action::Update ? state_.object(change.address) : nullptr, type, config);
   const bool makes_object = action == Action::Create && provider->has_objects();
-  if (makes_object && context_.test != nullptr) PRAVO_AWAIT(spare_root_objects(id, planned, config, *provider));
+  if (makes_object && context_.test != nullptr && !preflight::only_takes_time(info.provider_address))
+    PRAVO_AWAIT(spare_root_objects(id, planned, config, *provider));
   PlannedName planned_name = makes_object ? preflight_.name_of(change, node(id), config) : PlannedName();
   // A repair has just read that its object is gone, which shows as well as a pre-flight check that the name is free.
   if (planned.config && planned_name.kind == PlannedName::Kind::Unchecked)

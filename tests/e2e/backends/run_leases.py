@@ -111,6 +111,20 @@ class Leases(BackendCase):
         self.assertIn("0 destroyed", waiting.finish().output)
         self.assertNotIn("lock-left-behind", waiting.result.output)
 
+    def test_a_queued_run_outlasts_an_outage(self):
+        holder, queued = self.checkout(BEATING), self.checkout(BEATING, (own := self.new_proxy()).port)
+        running = self.hold(holder)
+        waiting = queued.start("apply", "-auto-approve", "-lock-timeout=120s")
+        wait_until(waiting.awaited_id, "the second run waits")
+        refused = []
+        own.before = lambda exchange: refused.append(exchange) or Fault.RESET
+        # One request has eight attempts, and the attempt to unlock is the ninth.
+        wait_until(lambda: len(refused) > 10, "the retries of one request are over")
+        own.before = no_fault
+        self.open_gate(holder)
+        running.finish()
+        self.assertIn("No changes", waiting.finish().output)
+
     def test_the_command_of_a_holder_that_is_cut_off_stops_first(self):
         holder, successor = self.checkout(BEATING), self.checkout(BEATING, self.fixture.port)
         holder.environment["RUN"] = "holder"

@@ -36,6 +36,22 @@ class RebuiltFiles(ProjectCase):
         self.says("apply -auto-approve", "1 changed")
         self.pravoc("plan", "-detailed-exitcode")
 
+    def test_the_advice_in_modules(self):
+        call = block('module "m"', 'source = "./m"')
+        for text, files, advice in ((call, {"m/main.tf": ARCHIVE + function(HASH)}, "in place of the path, write `{}`"),
+                                    (call + function(HASH), {"m/main.tf": ARCHIVE}, "pass `{}` from its module")):
+            self.fresh_directory()
+            self.start(files | {"main.tf": text})
+            self.write("src/app.py", "two")
+            path = last_quoted(offered(self.refused("file-read-too-early", "plan"), advice))
+            if text == call:
+                self.write("m/main.tf", ARCHIVE + function(f"filebase64sha256({path})"))
+            else:
+                self.write({"m/main.tf": ARCHIVE + block('output "path"', f"value = {path}"),
+                            "main.tf": call + function("filebase64sha256(module.m.path)")})
+            self.write("src/app.py", "three")
+            self.says("apply -auto-approve", "1 changed")
+
     def test_a_new_runner_that_lacks_the_file(self):
         self.write({"src/app.py": "one", "main.tf": ARCHIVE + function(OPTIONAL_HASH)})
         self.pravoc("init")
@@ -44,7 +60,8 @@ class RebuiltFiles(ProjectCase):
         self.refused("file-read-too-early", "plan")
 
     def test_a_program_that_builds_the_file(self):
-        self.start(block('data "external" "build"', 'program = ["sh", "-c", "sleep 0.2; cp src/app.py code.zip; echo {}"]'))
+        self.start(block('data "external" "build"',
+                         'program = ["sh", "-c", "sleep 0.2; cp src/app.py code.zip; echo {}"]'))
         self.write(self.read("main.tf") + function(HASH))
         self.apply()
         self.write("src/app.py", "two")
