@@ -109,6 +109,15 @@ def existing(directory):
     return {p.name: p.read_text() for p in (directory / "cloud").iterdir() if not p.name.startswith(".")}
 
 
+def contents(directory):
+    """The files, as they are once a plan has completed a write of the state that the kill has interrupted."""
+    files = {p.name: p.read_bytes() for p in directory.iterdir() if p.is_file() and not p.name.endswith(".info")}
+    copy = files.pop("terraform.tfstate.writing", None)
+    if copy is not None and files["terraform.tfstate"].endswith(b"\t"):
+        files["terraform.tfstate"] = copy
+    return files
+
+
 def address_of(name):
     kind, index = re.fullmatch(r"([a-z]+)-(\d+)(?:-\d+)?", name).groups()
     return f"fake_object.{kind}[{index}]"
@@ -120,14 +129,14 @@ def one_round(number, base, directory, first, second):
     wrong = []
     process = start(directory)
     kill(process, directory, *first)
-    before = {p.name: p.read_bytes() for p in directory.iterdir() if p.is_file()}
+    before = contents(directory)
     shown = run(directory, "show", "-no-color")
     plan = run(directory, "plan", "-no-color", "-var=step=2", "-detailed-exitcode")
     if shown.returncode or (plan.returncode not in (0, 2) and not stopped_creates(plan.stderr)):
         wrong.append(f"show or plan after the kill: {shown.stderr} {plan.stderr}")
-    now = {p.name: p.read_bytes() for p in directory.iterdir() if p.is_file() and not p.name.endswith(".info")}
-    if now != {name: text for name, text in before.items() if not name.endswith(".info")}:
-        wrong.append("show or plan changed a file")
+    now = contents(directory)
+    if changed := sorted(name for name in before | now if before.get(name) != now.get(name)):
+        wrong.append(f"show or plan changed {changed}")
     if second is not None:
         process = start(directory)
         kill(process, directory, *second)
