@@ -29,7 +29,8 @@ class Refactorings(ProjectCase):
         ids = set(re.findall(r"^(?:warning|error): .*\[([a-z-]+)\]$", done.stderr, re.M))
         ids -= {"provider-warning", "provider-error", "objects-forgotten", "secret-in-state"}
         if done.returncode and store.is_intact():
-            self.terraform("apply", "-auto-approve", code=None)
+            # In parallel, the destroy of a table may wait forever for the end of its new namesake.
+            self.terraform("apply", "-auto-approve", "-parallelism=1", code=None)
             return "refused", ids
         return "warned" if ids else "move proposed" if "moved {" in done.stdout else "no finding", ids
 

@@ -1,5 +1,6 @@
 """Changes to AWS, as moto has it, for run_reported_soak.py."""
 import json
+import urllib.request
 
 import aws_server
 from harness import block
@@ -22,6 +23,14 @@ def connect(server):
 
 def call(code):
     return lambda server, name: server.run(code.replace("@", name))
+
+
+def unprotect_table(server, name):
+    """Debian's botocore is older than this parameter."""
+    headers = {"X-Amz-Target": "DynamoDB_20120810.UpdateTable", "Content-Type": "application/x-amz-json-1.0",
+               "Authorization": "AWS4-HMAC-SHA256 Credential=x/20260101/eu-west-1/dynamodb/aws4_request"}
+    body = json.dumps({"TableName": name, "DeletionProtectionEnabled": False}).encode()
+    urllib.request.urlopen(urllib.request.Request(server.url, body, headers), timeout=30).close()
 
 
 def document(**statement):
@@ -81,7 +90,7 @@ CHANGES = [
     Change("bucket-emptied", TERRAFORM + "issues/1977", outside=UPLOAD,
            before=resource("aws_s3_bucket", bucket="@", force_destroy=True)),
     Change("table-unprotected-by-hand", NO_REPORT, before=table(True),
-           outside=call("dynamodb.update_table(TableName='@', DeletionProtectionEnabled=False)")),
+           outside=unprotect_table),
     Change("policy-named-by-literal", NO_REPORT, after=ROLE + policy() + attachment(
         "arn:aws:iam::123456789012:policy/@", "depends_on = [aws_iam_policy.this]")),
     Change("subnet-in-added-range", TERRAFORM + "issues/21256", kept=network("10.4.0.0/16"),
