@@ -32,6 +32,7 @@ wasm_library(yaml INCLUDE "${sources}/libyaml/include" SOURCES "${sources}/libya
   DEFINE YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=2 YAML_VERSION_PATCH=5 YAML_VERSION_STRING="0.2.5")
 wasm_library(re2 INCLUDE "${sources}/re2"
   SOURCES "${sources}/re2/re2/*.cc" "${sources}/re2/util/rune.cc" "${sources}/re2/util/strutil.cc")
+set_target_properties(wasm_re2 PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 # Emscripten has the source of musl's, and leaves it out of its C library.
 set(musl "${EMSCRIPTEN_ROOT_PATH}/system/lib/libc/musl/src")
 wasm_library(crypt SOURCES "${musl}/crypt/crypt_*.c")
@@ -65,7 +66,11 @@ set(llvm_parts ABIBreak Allocator BuryPointer ConvertUTF ConvertUTFWrapper DataE
   StringMap StringRef Threading Twine Unicode VirtualFileSystem raw_ostream xxhash)
 list(TRANSFORM llvm_parts REPLACE ".+" "${llvm}/lib/Support/\\0.cpp")
 wasm_library(llvm INCLUDE "${llvm}/include" SOURCES ${llvm_parts} "${llvm}/lib/Demangle/*.cpp")
-set_target_properties(wasm_llvm PROPERTIES CXX_STANDARD 17)
+set_target_properties(wasm_llvm PROPERTIES CXX_STANDARD 17 UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+
+# These sources have private names that others of their library have too.
+file(GLOB apart "${llvm}/lib/Demangle/*.cpp" "${sources}/re2/re2/?fa.cc" "${sources}/re2/re2/prefilter*.cc")
+set_source_files_properties(${apart} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # The functions of both languages need digests, HMAC, and private keys of the usual kinds.
 set(openssl "${sources}/openssl")
