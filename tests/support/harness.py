@@ -43,15 +43,15 @@ def require(what, condition, detail=""):
         raise AssertionError(f"{what}\n{detail}")
 
 
-def mirror_environment(base, plugins, *providers):
-    """An environment in which `init` installs `plugins` (name: program), and real `providers`."""
+def mirror_environment(base, plugins, *providers, mirrors=()):
+    """An environment in which `init` installs `plugins` (name or source: program), and real `providers`."""
     base = pathlib.Path(base)
     for host in ("registry.terraform.io", "registry.opentofu.org"):
         for name, program in plugins.items():
-            package = base / "mirror" / host / source(name) / "1.0.0" / SYSTEM
+            package = base / "mirror" / host / (name if "/" in name else source(name)) / "1.0.0" / SYSTEM
             package.mkdir(parents=True, exist_ok=True)
-            shutil.copy2(program, package / f"terraform-provider-{name}_v1.0.0")
-    mirrors = [base / "mirror", *([peers.MIRROR] if providers else [])]
+            shutil.copy2(program, package / f"terraform-provider-{name.split('/')[-1]}_v1.0.0")
+    mirrors = [base / "mirror", *mirrors, *([peers.MIRROR] if providers else [])]
     blocks = "".join(f'  filesystem_mirror {{\n    path = "{path}"\n  }}\n' for path in mirrors)
     (base / "settings.tfrc").write_text(f"provider_installation {{\n{blocks}}}\n")
     return peers.environment(*providers) | {"TF_CLI_CONFIG_FILE": str(base / "settings.tfrc")}

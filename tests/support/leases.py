@@ -2,14 +2,12 @@
 service."""
 import os
 import pathlib
-import platform
-import shutil
 import subprocess
 import time
 
+from harness import Project, mirror_environment
 from processes import processes_below
 
-SYSTEM = "linux_" + {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
 PLUGIN = os.environ.get("PRAVOC_PROVIDER")
 HEADER = """
 terraform {
@@ -20,41 +18,23 @@ terraform {
 """
 
 
-class Place:
+class Place(Project):
     """`mirrors` are directories with more providers."""
 
     def __init__(self, base, name, configuration, tool, providers=("lease",), mirrors=()):
-        self.tool = tool
-        self.path = pathlib.Path(base, name)
-        mirror = self.path / "mirror"
-        for provider in providers:
-            package = mirror / f"registry.terraform.io/pravo/{provider}/1.0.0" / SYSTEM
-            package.mkdir(parents=True)
-            shutil.copy2(PLUGIN, package / f"terraform-provider-{provider}_v1.0.0")
-        settings = self.path / "settings.tfrc"
-        sources = "".join(f'  filesystem_mirror {{\n    path = "{path}"\n  }}\n' for path in (mirror, *mirrors))
-        settings.write_text(f"provider_installation {{\n{sources}}}\n")
-        self.service = self.path / "service"
-        self.service.mkdir()
-        self.work = self.path / "work"
-        self.work.mkdir()
-        self.write(configuration)
-        self.environment = {k: v for k, v in os.environ.items() if not k.startswith("TF_")}
-        self.environment |= {"LEASE_DIR": str(self.service), "PRAVO_CACHE_DIR": str(self.path / "cache"),
-                             "TF_CLI_CONFIG_FILE": str(settings), "CHECKPOINT_DISABLE": "1"}
-        answer = self.run("init")
-        if answer.returncode:
-            raise RuntimeError(f"{name}: init: {answer.stdout}{answer.stderr}")
+        self.home = pathlib.Path(base, name)
+        self.service = self.home / "service"
+        self.service.mkdir(parents=True)
+        environment = mirror_environment(self.home, {f"pravo/{one}": PLUGIN for one in providers}, mirrors=mirrors)
+        super().__init__(self.home / "work", None, tool, environment | {"LEASE_DIR": str(self.service)})
+        self.configure(configuration)
+        self.run("init", code=0)
 
-    def write(self, configuration):
-        (self.work / "main.tf").write_text(HEADER + configuration)
+    def configure(self, configuration):
+        self.write(HEADER + configuration)
 
-    def start(self, *arguments):
-        return subprocess.Popen([self.tool, *arguments], cwd=self.work, text=True, stdin=subprocess.DEVNULL,
-                                stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=self.environment)
-
-    def run(self, *arguments):
-        return self.wait(self.start(*arguments))
+    def run(self, *arguments, code=None, **options):
+        return super().run(*arguments, code=code, **options)
 
     @staticmethod
     def wait(process):
@@ -95,4 +75,4 @@ class Place:
 
     def plugins(self):
         """Processes of this place's provider."""
-        return processes_below(self.path)
+        return processes_below(self.home)

@@ -142,14 +142,14 @@ def check(base, name, verbose, server):
             server.reset()
             server.run('secretsmanager.create_secret(Name="found", SecretString="kept in a secret")')
             place.environment |= {"TF_VAR_endpoint": server.url, "AWS_EC2_METADATA_DISABLED": "true"}
-        (place.work / "m").mkdir()
-        (place.work / "m/main.tf").write_text(MODULE.replace("ephemeral \"lease", "terraform {\n  required_providers {\n    "
+        (place.path / "m").mkdir()
+        (place.path / "m/main.tf").write_text(MODULE.replace("ephemeral \"lease", "terraform {\n  required_providers {\n    "
                                               "lease = { source = \"pravo/lease\" }\n  }\n}\nephemeral \"lease", 1))
-        place.write(configuration)
+        place.configure(configuration)
         place.run("init")
         found[program] = [apply_of(place, f"{name}, {program}")]
         if change:
-            place.write(configuration + change)
+            place.configure(configuration + change)
             found[program].append(apply_of(place, f"{name}, changed, {program}"))
     if verbose:
         print(f"{name:20}", *(f"{program}: " + ", ".join(f"{count} opens {span:.2f} s" for _, count, span in runs)

@@ -7,6 +7,7 @@ import subprocess
 import time
 
 import render
+from harness import Project
 from model import index
 
 Record = collections.namedtuple("Record", "address deposed tainted")
@@ -24,11 +25,12 @@ def errors_first(text):
     return "\n\n".join(sorted(text.split("\n\n"), key=lambda one: not one.lower().startswith("error")))[:1500]
 
 
-class Workspace:
+class Workspace(Project):
     time_limit = 120  # seconds for a command
 
     def __init__(self, path, renderer_type=render.Renderer):
-        self.path, self.renderer_type = path, renderer_type
+        super().__init__(path)
+        self.renderer_type = renderer_type
         self.parallelism = 10
         self.last_plan = None  # the finished process
         (path / "objects").mkdir()
@@ -36,8 +38,7 @@ class Workspace:
         (path / "plugins/terraform-provider-ledger").symlink_to(os.path.abspath(os.environ["PRAVOC_PROVIDER"]))
         (path / "cli.tfrc").write_text(
             f'provider_installation {{\n  dev_overrides {{\n    "acme/ledger" = "{path}/plugins"\n  }}\n}}\n')
-        self.environment = {name: value for name, value in os.environ.items() if not name.startswith("TF_")}
-        self.environment.update(TF_CLI_CONFIG_FILE=str(path / "cli.tfrc"), CHECKPOINT_DISABLE="1", TF_INPUT="0",
+        self.environment.update(TF_CLI_CONFIG_FILE=str(path / "cli.tfrc"), TF_INPUT="0",
                                 TF_DISABLE_PLUGIN_TLS="1", PRAVO_CACHE_DIR=str(path / "cache"), GOGC="800")
 
     def files(self, step):
@@ -75,9 +76,8 @@ class Workspace:
     def run(self, program, command, *arguments, check=True):
         options = [f"-parallelism={self.parallelism}"] if command in ("plan", "apply") else []
         try:
-            result = subprocess.run([program, command, "-no-color", *options, *arguments], cwd=self.path,
-                                    env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                                    timeout=self.time_limit)
+            result = super().run(command, "-no-color", *options, *arguments, program=program, code=None,
+                                 timeout=self.time_limit)
         except subprocess.TimeoutExpired as error:
             raise Violation("every run ends", " ".join(error.cmd)) from None
         if check and result.returncode:

@@ -4,14 +4,11 @@
 """`terraform_ssh_tunnels` against a real sshd on loopback: what goes through, and who is let in."""
 import getpass
 import hashlib
-import os
-import pathlib
 import socket
-import subprocess
 import sys
 import threading
 
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main
 from sshd import PASSWORD, SSHD, USER, Agent, Server
 
 # Sends what it is given, ends its direction, and reads the answer to its end: many times at once.
@@ -57,18 +54,15 @@ class Echo:
             connection.sendall(known.hexdigest().encode())
 
 
-class Place:
+class Place(Project):
     def __init__(self, directory, server, echo):
-        self.server = server
-        self.path = pathlib.Path(directory) / "tunnel"
-        (self.path / "home/.ssh").mkdir(parents=True)
-        self.known_hosts = self.path / "home/.ssh/known_hosts"
-        self.known_hosts.write_text(server.known_hosts())
-        self.echo = echo
-        (self.path / "client.py").write_text(CLIENT)
+        super().__init__(f"{directory}/tunnel", {"client.py": CLIENT, "home/.ssh/known_hosts": server.known_hosts()})
+        self.server, self.echo, self.known_hosts = server, echo, self.path / "home/.ssh/known_hosts"
+        self.environment["HOME"] = str(self.path / "home")
+        self.environment.pop("SSH_AUTH_SOCK", None)
 
-    def start(self, command, login, port=None, user=None, host_key="", **variables):
-        (self.path / "main.tf").write_text(f"""
+    def through(self, command, login, port=None, user=None, host_key="", **variables):
+        self.write(f"""
 ephemeral "terraform_ssh_tunnels" "main" {{
   server       = "127.0.0.1:{self.server.port}"
   host_key     = "{host_key}"
@@ -86,15 +80,7 @@ resource "terraform_data" "through" {{
   }}
 }}
 """)
-        environment = {k: v for k, v in os.environ.items() if k != "SSH_AUTH_SOCK"}
-        environment |= {"HOME": str(self.path / "home"), **variables}
-        return subprocess.Popen([PRAVOC, "apply", "-auto-approve", "-no-color"], cwd=self.path, env=environment,
-                                text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-
-    def run(self, *arguments, **variables):
-        process = self.start(*arguments, **variables)
-        out, err = process.communicate(timeout=240)
-        return subprocess.CompletedProcess(process.args, process.returncode, out, err)
+        return self.apply(code=None, **variables)
 
 
 def body(directory):
@@ -103,34 +89,34 @@ def body(directory):
         key = f'{{ private_key = file("{server.path}/user") }}'
         place = Place(directory, server, Echo())
         for name, count, size in (("many connections", 60, 20_000), ("much data", 2, 30_000_000)):
-            answer = place.run(f"python3 client.py {count} {size}", key)
+            answer = place.through(f"python3 client.py {count} {size}", key)
             expect(name, answer.returncode == 0, answer)
-        answer = place.run("true", f'{{ private_key = file("{server.path}/other") }}, {key}')
+        answer = place.through("true", f'{{ private_key = file("{server.path}/other") }}, {key}')
         expect("the second way to log in", answer.returncode == 0, answer)
-        answer = place.run("true", '{ password = "wrong" }')
+        answer = place.through("true", '{ password = "wrong" }')
         expect("nobody is let in", answer.returncode == 1 and "cannot connect to" in answer.stderr, answer)
         one = "python3 client.py 1 1000"
         with Agent(server.path / "user") as variables:
-            answer = place.run(one, "{ agent = true }", **variables)
+            answer = place.through(one, "{ agent = true }", **variables)
             expect("a login by the agent", answer.returncode == 0, answer)
         if server.has_passwords:
-            answer = place.run(one, f'{{ password = "{PASSWORD}" }}', user=USER)
+            answer = place.through(one, f'{{ password = "{PASSWORD}" }}', user=USER)
             expect("a login by password", answer.returncode == 0, f"{answer}\n{server.said()}")
-            answer = place.run(one, f'{{ agent = true }}, {{ password = "wrong" }}, {{ password = "{PASSWORD}" }}', user=USER)
+            answer = place.through(one, f'{{ agent = true }}, {{ password = "wrong" }}, {{ password = "{PASSWORD}" }}', user=USER)
             expect("the third way to log in", answer.returncode == 0, f"{answer}\n{server.said()}")
         else:
             print("passwords are not tried: a server with users of its own needs root and mount namespaces")
-        answer = place.run("python3 client.py 1 10 || echo refused", key, 1)
+        answer = place.through("python3 client.py 1 10 || echo refused", key, 1)
         expect("nobody listens there", answer.returncode == 0 and "nonexistent channel" not in server.said(), answer)
         known = place.known_hosts.read_text()
         place.known_hosts.write_text("")
-        answer = place.run("true", key)
+        answer = place.through("true", key)
         expect("an unknown host", answer.returncode == 1 and "not in known_hosts" in answer.stderr, answer)
         for name, code in (("host.pub", 0), ("other.pub", 1)):
-            answer = place.run("true", key, host_key=server.key(name).strip())
+            answer = place.through("true", key, host_key=server.key(name).strip())
             expect(f"host_key is {name}", answer.returncode == code, answer)
         place.known_hosts.write_text(known.replace(server.key("host.pub").split()[1], server.key("other.pub").split()[1]))
-        answer = place.run("true", key)
+        answer = place.through("true", key)
         expect("another host", answer.returncode == 1 and "host key does not match" in answer.stderr, answer)
     finally:
         server.stop()

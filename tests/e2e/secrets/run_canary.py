@@ -12,12 +12,11 @@ import shutil
 import signal
 import subprocess
 import sys
-import tempfile
 import time
 
 from commands import command_lines
-from expectations import PRAVOC, expect, main
-from leases import PLUGIN, SYSTEM
+from harness import PRAVOC, Project, expect, main, mirror_environment
+from leases import PLUGIN
 
 WINDOW = 8
 
@@ -218,30 +217,23 @@ class Watch:
         return b"".join(data)
 
 
-class Place:
+class Place(Project):
     """A directory with the configuration, what the secrets are, and how they go in."""
 
     def __init__(self, name):
-        self.root = pathlib.Path(name) / "root"
-        self.root.mkdir()
+        super().__init__(f"{name}/root", environment=mirror_environment(name, {"pravo/safe": PLUGIN}))
         self.doors = {door: "".join(secrets.choice("abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789") for _ in range(32))
                       for door in DOORS}
-        self.write()
-        (self.root / "secret.tfvars").write_text(f'file = {{ password = "{self.doors["file"]}" }}\n')
-        (self.root / "plain.tfvars").write_text(self.doors["plain"][::-1])
-        package = self.root.parent / "mirror/registry.terraform.io/pravo/safe/1.0.0" / SYSTEM
-        package.mkdir(parents=True)
-        shutil.copy2(PLUGIN, package / "terraform-provider-safe_v1.0.0")
-        settings = self.root.parent / "settings.tfrc"
-        settings.write_text(f'provider_installation {{\n  filesystem_mirror {{\n    path = "{self.root.parent}/mirror"\n  }}\n}}\n')
-        self.environment = {"PRAVO_CACHE_DIR": str(self.root.parent / "cache"), "TF_CLI_CONFIG_FILE": str(settings),
-                            "SAFE_SECRET": self.doors["result"], "SAFE_PRIVATE": self.doors["private"],
-                            **{f"TF_VAR_{door}": self.doors[door] for door in ("environment", "argument", "login")}}
+        self.configure()
+        (self.path / "secret.tfvars").write_text(f'file = {{ password = "{self.doors["file"]}" }}\n')
+        (self.path / "plain.tfvars").write_text(self.doors["plain"][::-1])
+        self.environment |= {"SAFE_SECRET": self.doors["result"], "SAFE_PRIVATE": self.doors["private"],
+                             **{f"TF_VAR_{door}": self.doors[door] for door in ("environment", "argument", "login")}}
         self.given = ["-var-file=secret.tfvars", "-var", f"option={self.doors['option']}"]
-        self.watch = Watch(self.root, {door: forms(secret) for door, secret in self.doors.items()})
+        self.watch = Watch(self.path, {door: forms(secret) for door, secret in self.doors.items()})
 
-    def write(self, change=lambda text: text):
-        (self.root / "main.tf").write_text(change(CONFIGURATION).replace("@LITERAL@", self.doors["literal"]))
+    def configure(self, change=lambda text: text):
+        (self.path / "main.tf").write_text(change(CONFIGURATION).replace("@LITERAL@", self.doors["literal"]))
 
     def run(self, what, *arguments, status=0, stop=None, **variables):
         return self.watch.run(what, *arguments, environment={**self.environment, **variables}, status=status, stop=stop)
@@ -265,14 +257,14 @@ def good_runs(place):
 
 
 def every_command(place):
-    (place.root / "a.tftest.hcl").write_text('run "a" {\n  command = plan\n}\n')
-    (place.root / "a.auto.tfvars").write_text(f'option = "{place.doors["option"]}"\n' +
-                                              (place.root / "secret.tfvars").read_text())
+    (place.path / "a.tftest.hcl").write_text('run "a" {\n  command = plan\n}\n')
+    (place.path / "a.auto.tfvars").write_text(f'option = "{place.doors["option"]}"\n' +
+                                              (place.path / "secret.tfvars").read_text())
     for line in command_lines("safe_item.told", "[var.option, var.file, var.environment]"):
         place.run(" ".join(line), *line, status=None)
     expect("the commands came to the end", place.run("state list", "state", "list") == "", "the state is not empty")
-    (place.root / "a.tftest.hcl").unlink()
-    (place.root / "a.auto.tfvars").unlink()
+    (place.path / "a.tftest.hcl").unlink()
+    (place.path / "a.auto.tfvars").unlink()
 
 
 def errors(place):
@@ -285,9 +277,9 @@ def errors(place):
     fails("a value of another type", "var.file", "-var", f"option={option}", "-var", f"file={place.doors['file']}")
     fails("a value that cannot be read", "error", "-var", f"option={option}", "-var",
           f'file={{ password = "{place.doors["file"]}"')
-    (place.root / "broken.tfvars").write_text(f'file = {{ password = "{place.doors["file"]}" ] }}\n')
+    (place.path / "broken.tfvars").write_text(f'file = {{ password = "{place.doors["file"]}" ] }}\n')
     fails("a variable file that cannot be read", "broken.tfvars", "-var-file=broken.tfvars", "-var", f"option={option}")
-    (place.root / "broken.tfvars").unlink()
+    (place.path / "broken.tfvars").unlink()
     fails("a failing command", "exited with status 1", *place.given, "-var", "steps=echo \"$FIRST$SECOND\"; exit 1")
     fails("a provider that refuses its configuration", "is wrong", *place.given, "-var=refuses=true")
     change = [*place.given, "-var=version_of_it=3"]
@@ -296,9 +288,9 @@ def errors(place):
     fails("one that is not closed", "could not be closed", *change, "-var=fails_at=close")
     fails("an object that is not made", "does not fit", *change, "-var=goes_wrong=error")
     fails("a provider that breaks down", "crashed", *change, "-var=goes_wrong=crash")
-    (place.root / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
+    (place.path / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
     fails("a provider that breaks down, for programs", "crashed", "-json", *change, "-var=goes_wrong=crash")
-    (place.root / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
+    (place.path / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
 
 
 def ends(place):
@@ -307,26 +299,26 @@ def ends(place):
     place.apply("an interrupted run", *slow, "-var=version_of_it=4", stop=signal.SIGINT, status=None)
     place.apply("a killed run", slow[0], slow[1] + "; true", "-var=version_of_it=40", stop=signal.SIGKILL, status=None)
     place.run("the recovery", "apply", "-auto-approve", "-refresh-only", *place.given)
-    (place.root / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
+    (place.path / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
     place.apply("the run after it")
     place.run("destroy", "destroy", "-auto-approve", *place.given)
 
 
 def faulty_configurations(place):
     def fails(what, change):
-        place.write(change)
+        place.configure(change)
         for command in (["check"], ["check", "-json"], ["validate"], ["plan", *place.given], ["plan", "-json", *place.given]):
             place.run(f"{what}: {command[0]}", *command, status=1)
     fails("a leak", lambda text: text + 'resource "terraform_data" "leak" {\n  input = ephemeral.local_command.fed.stdout\n}\n')
     fails("a fault beside a literal", lambda text: text.replace('"@LITERAL@"', '"@LITERAL@${var.missing}"'))
     fails("a literal of another type", lambda text: text.replace("renew_ms = 100", 'renew_ms = "@LITERAL@"'))
-    place.write(lambda text: text + "locals {\n  number = tonumber(var.option)\n}\n")
+    place.configure(lambda text: text + "locals {\n  number = tonumber(var.option)\n}\n")
     place.run("a function that fails", "plan", *place.given, status=1)
 
 
 def planted_secrets(place):
     """The search finds each form of a secret, also in a line that was clean before."""
-    watch, secret = Watch(place.root, place.watch.canaries), place.doors["file"].encode()
+    watch, secret = Watch(place.path, place.watch.canaries), place.doors["file"].encode()
     expect("a clean text has no leak", watch.new_leaks(b"one\ntwo\n") == [], "it has")
     for form in (secret, secret.hex().encode(), base64.b64encode(secret)):
         expect("a planted secret is found", watch.new_leaks(b"one\ntwo" + form + b"\n") == ["file"], "it is not")

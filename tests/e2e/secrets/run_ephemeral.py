@@ -88,7 +88,7 @@ def check_long_apply(base):
     expect("it was opened by the plan and by the apply", place.words().count("open") == 2, str(place.log()))
     expect_closed("long", place, answer)
     for token in place.tokens():
-        for file in place.work.rglob("*"):
+        for file in place.path.rglob("*"):
             if file.is_file() and ".terraform" not in file.parts:
                 expect(f"the token is not in {file.name}", token.encode() not in file.read_bytes(), "")
         expect("the token is not shown", token not in answer.stdout + answer.stderr, "")
@@ -186,8 +186,8 @@ def check_cancelled(base):
     """CI ends a job by a signal to all its processes: another provider has to start although the run is interrupted."""
     place, apply = start_applying(base, "cancelled", TWO)
     # A real one takes its time to start.
-    for program in place.work.glob(".terraform/providers/*/*/*/*/*/terraform-provider-*"):
-        real = program.resolve().rename(place.path / "terraform-provider-lease")
+    for program in place.path.glob(".terraform/providers/*/*/*/*/*/terraform-provider-*"):
+        real = program.resolve().rename(place.home / "terraform-provider-lease")
         program.write_text(f"#!/bin/sh\nsleep 0.5\nexec {real}\n")
         program.chmod(0o755)
     for process in (apply.pid, *place.plugins()):

@@ -52,8 +52,8 @@ def body(base):
         return
     place = Place(base, "memory", "", PRAVOC, providers=("lease", "safe"))
     place.environment["PRAVO_OWN_PROVIDERS"] = "all"
-    (place.work / "main.tf").unlink(missing_ok=True)
-    (place.work / "main.cue").write_text(SPECIFICATION)
+    (place.path / "main.tf").unlink(missing_ok=True)
+    (place.path / "main.cue").write_text(SPECIFICATION)
     initialised = place.run("init")
     expect("init", initialised.returncode == 0, initialised)
     apply = place.start("apply", "-auto-approve")
@@ -61,13 +61,13 @@ def body(base):
     def copies():
         return sum(copies_in_memory(apply.pid, token) for token in place.tokens())
     try:
-        expect("the search finds a token that is open", wait_until((place.work / "open").exists) and copies() > 0, "")
-        (place.work / "open.go").touch()
-        expect("the run goes on", wait_until((place.work / "closed").exists), "")
+        expect("the search finds a token that is open", wait_until((place.path / "open").exists) and copies() > 0, "")
+        (place.path / "open.go").touch()
+        expect("the run goes on", wait_until((place.path / "closed").exists), "")
         expect("no token is in memory after it was closed", wait_until(lambda: copies() == 0), f"{copies()} copies")
     finally:
         for gate in ("open", "closed"):
-            (place.work / f"{gate}.go").touch()
+            (place.path / f"{gate}.go").touch()
         answer = place.wait(apply)
     expect("apply", answer.returncode == 0, answer)
 

@@ -38,7 +38,7 @@ def variable(mark):
 def new_place(base, name, configuration):
     place = Place(base, name, "", PRAVOC, providers=("lease", "safe"))
     place.environment |= {"TF_VAR_s": SECRET, "PRAVO_OWN_PROVIDERS": "all"}
-    (place.work / "main.tf").write_text(PROVIDERS + configuration)
+    (place.path / "main.tf").write_text(PROVIDERS + configuration)
     answer = place.run("init")
     expect(f"{name}: init", answer.returncode == 0, answer)
     return place
@@ -53,13 +53,13 @@ def expect_hidden(what, answer, *words):
 
 def check_loops(base):
     place = new_place(base, "loops", "")
-    (place.work / "loop.tpl").write_text("%{for x in list}${tonumber(x)}%{endfor}")
+    (place.path / "loop.tpl").write_text("%{for x in list}${tonumber(x)}%{endfor}")
     for loop in LOOPS:
         for mark in ("sensitive", "ephemeral"):
-            (place.work / "loop.tf").write_text(variable(mark) + f"locals {{\n  l = {loop.replace('S', 'var.s')}\n}}\n")
+            (place.path / "loop.tf").write_text(variable(mark) + f"locals {{\n  l = {loop.replace('S', 'var.s')}\n}}\n")
             expect_hidden(f"{mark} {loop}", place.run("plan"), "[evaluation-failed]")
     constant = LOOPS[0].replace("S", f'sensitive(strrev("{SECRET[::-1]}"))')
-    (place.work / "loop.tf").write_text(f"locals {{\n  l = {constant}\n}}\n")
+    (place.path / "loop.tf").write_text(f"locals {{\n  l = {constant}\n}}\n")
     expect_hidden("a constant", place.run("check"), "[certain-failure]")
 
 
@@ -101,29 +101,29 @@ resource "safe_item" "i" {{
 def check_environment_and_log(base):
     """The provider is started for its schemas, before variables are read."""
     place = new_place(base, "children", variable("ephemeral") + 'resource "safe_item" "i" {\n  secret_wo = var.s\n  secret_wo_version = 1\n}\n')
-    program = next(place.path.glob("mirror/*/*/safe/*/*/terraform-provider-*"))
-    real = program.rename(place.path / "terraform-provider-safe")
+    program = next(place.home.glob("mirror/registry.terraform.io/*/safe/*/*/terraform-provider-*"))
+    real = program.rename(place.home / "terraform-provider-safe")
     program.write_text(f"""#!/bin/sh
-env >> {place.path}/environment
+env >> {place.home}/environment
 echo '{{"@level":"info","@message":"logs in","http.response.body":"of an earlier run","with":"{SECRET}"}}' >&2
 echo '2026/01/01 00:00:00 [TRACE] too fine' >&2
 exec {real}
 """)
     program.chmod(0o755)
-    shutil.rmtree(place.work / ".terraform")
-    (place.work / ".terraform.lock.hcl").unlink()
+    shutil.rmtree(place.path / ".terraform")
+    (place.path / ".terraform.lock.hcl").unlink()
     place.run("init")
-    (place.path / "environment").unlink()
+    (place.home / "environment").unlink()
     place.environment |= {"PRAVO_CACHE_DIR": "", "TF_CLI_ARGS_plan": f"-var s={SECRET}"}
     answer = place.run("plan")
     expect("no log unless it is asked for", answer.returncode == 0 and "logs in" not in answer.stderr, answer)
-    expect("providers do not inherit ephemeral inputs", SECRET not in (place.path / "environment").read_text(), "")
+    expect("providers do not inherit ephemeral inputs", SECRET not in (place.home / "environment").read_text(), "")
     line = "[INFO] safe: logs in http.response.body=(not shown) with=(sensitive value)\n"
     place.environment["TF_LOG"] = "debug"
     answer = place.run("plan")
     expect_hidden("TF_LOG", answer, line)
     expect("lower levels are left out", "too fine" not in answer.stderr, answer)
-    log = place.path / "log"
+    log = place.home / "log"
     place.environment |= {"TF_LOG_PROVIDER": "trace", "TF_LOG_PATH": str(log)}
     answer = place.run("plan")
     expect("TF_LOG_PATH", line in log.read_text() and "too fine" in log.read_text() and line not in answer.stderr, answer)
@@ -172,7 +172,7 @@ resource "terraform_data" "later" {
     try:
         place.wait_for("during")
         expect("the search finds a token that is open", copies() > 0, "")
-        (place.work / "close").touch()
+        (place.path / "close").touch()
         place.wait_for("revoke", 2)
         deadline = time.monotonic() + 20
         while (place.plugins() or copies()) and time.monotonic() < deadline:
@@ -180,7 +180,7 @@ resource "terraform_data" "later" {
         expect("no token is in memory after it was closed", copies() == 0, f"{copies()} copies")
     finally:
         for name in ("close", "end"):
-            (place.work / name).touch()
+            (place.path / name).touch()
         answer = place.wait(apply)
     return expect("memory: apply", answer.returncode == 0, answer)
 

@@ -15,7 +15,7 @@ LEAK = '\nresource "terraform_data" "regular" {\n  input = ephemeral.lease_token
 
 def run_with(tool, name, directory):
     place = Place(directory, name, "", tool, providers=("lease", "echo"))
-    main_tf = place.work / "main.tf"
+    main_tf = place.path / "main.tf"
     main_tf.write_text((HERE / "token/main.tf").read_text())
     answer = place.run("init")
     expect(f"{name}: init", answer.returncode == 0, answer)
@@ -28,7 +28,7 @@ def run_with(tool, name, directory):
     words = place.words()
     expect(f"{name}: opened once, renewed, revoked", words.count("open") == 1 and words.count("renew") >= 3
            and words.count("revoke") == 1, str(place.log()))
-    state = json.loads((place.work / "terraform.tfstate").read_text())
+    state = json.loads((place.path / "terraform.tfstate").read_text())
     echo = next(r for r in state["resources"] if r["type"] == "echo")["instances"][0]["attributes"]["data"]["value"]
     expect(f"{name}: the echo has the token", echo["token"] in place.tokens() and echo["lease_id"].startswith("lease-"), str(echo))
     others = json.dumps([r for r in state["resources"] if r["type"] != "echo"])
