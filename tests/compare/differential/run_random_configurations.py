@@ -1,42 +1,42 @@
 #!/usr/bin/env python3
-# ctest-labels: terraform differential
+# ctest-labels: core terraform differential
 # ctest-timeout: 900
 """Random configurations, planned and applied in two versions and destroyed by pravoc and by Terraform: plans, states and
 outputs must be the same but for ids.
 
-    run_random_configurations.py [SEED [COUNT]]    keeps the directories of what differs
+    run_random_configurations.py                 compares with Terraform's recorded answers
+    run_random_configurations.py SEED [COUNT]    asks Terraform, and keeps the directories if something differs
 """
-import concurrent.futures
-import os
 import pathlib
 import shutil
 import sys
 import tempfile
 
-import peers
+from harness import PRAVOC, peers
 from random_configurations import compare, configurations
+from recordings import Recording
 
-PRAVOC = os.environ.get("PRAVOC")
 SEED, COUNT = 1, 12
 
 
 def main():
-    terraform = peers.program("terraform")
-    if not PRAVOC:
-        peers.skip("pravoc is not built (PRAVOC is not set)")
     first = int(sys.argv[1]) if len(sys.argv) > 1 else SEED
     count = int(sys.argv[2]) if len(sys.argv) > 2 else COUNT
+    recording = Recording(pathlib.Path(__file__).parent / "random_configurations/terraform.json", "terraform")
     root = tempfile.mkdtemp()
 
     def one(seed):
         versions = [configurations.configuration(seed, version) for version in (0, 1)]
-        try:
-            return compare.run(seed, versions, PRAVOC, terraform, pathlib.Path(root, str(seed)))
-        except Exception as fault:  # pylint: disable=broad-except
-            return f"seed {seed}: {fault!r}"
 
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        results = list(pool.map(one, range(first, first + count)))
+        def ask(terraform):
+            steps = compare.history(versions, terraform, f"{root}/{seed}/terraform")
+            # The rest of the output has ids and times.
+            return [[what, found, "Error: Cycle" * ("Error: Cycle" in said)] for what, found, said in steps]
+
+        theirs = ask(peers.program("terraform")) if sys.argv[1:] else recording.answer(str(seed), versions, ask)
+        return compare.verdict(seed, compare.history(versions, PRAVOC, f"{root}/{seed}/pravoc"), theirs)
+
+    results = [one(seed) for seed in range(first, first + count)]
     failures = [r for r in results if r and r != compare.CYCLE]
     for failure in failures:
         print("FAILED " + failure)

@@ -5,7 +5,7 @@ import re
 import shlex
 import tempfile
 
-from harness import PRAVOC, Project, built, expect, mirror_environment
+from harness import PRAVOC, Project, built, expect_equal, mirror_environment
 from notation import as_json, baseline, native, override, parse
 
 FORMS = ("baseline", "native", "json", "override")
@@ -73,9 +73,12 @@ def transcript(row, form, program, base, environment):
     return " ".join(text.split())
 
 
-def check(row, form, program, base, environment):
-    if form == "override" and (not row.override or row.kind != "tf"):
-        return
+def has_form(row, form):
+    return form != "override" or (row.override and row.kind == "tf")
+
+
+def fault(row, form, program, base, environment):
+    """What the program did, if the row says otherwise."""
     wanted = {"baseline": "absent", "override": row.override}.get(form, "applied")
     text = transcript(row, form, program, base, environment)
     shows = bool(re.search(row.sign.removeprefix("not "), text)) != row.sign.startswith("not ")
@@ -87,4 +90,9 @@ def check(row, form, program, base, environment):
         holds &= not re.search(r"\b(init|plan|apply|test|query) failed", text) or (
             "failed" in row.sign and shows != row.sign.startswith("not "))
         holds &= program != PRAVOC or ("[override-ignored]" in text) == (wanted == "ignored")
-    expect(f"{program}, {form}: expected {wanted}, by /{row.sign}/: {row.text}", holds, text[-1500:])
+    return "" if holds else f"expected {wanted}, by /{row.sign}/, in: {text[-1500:]}"
+
+
+def check(row, form, program, base, environment):
+    if has_form(row, form):
+        expect_equal(f"{program}, {form}: {row.text}", fault(row, form, program, base, environment), "")

@@ -1,44 +1,23 @@
-"""Runs one random configuration through two programs, step by step, and tells where they differ."""
+"""Runs one random configuration through a program, step by step, and tells where two such runs differ."""
 import json
-import os
-import pathlib
 import re
-import shutil
-import subprocess
+
+from harness import Project
 
 UUID = re.compile(r"[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}")
 HASH = re.compile(r"\b[0-9a-f]{40}\b|\b[0-9A-F]{40}\b")
 CYCLE = "a cycle"  # Terraform's own, of objects that are created before others are destroyed
-ENVIRONMENT = {"TF_CLI_CONFIG_FILE": "/dev/null", "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1", "TF_WORKSPACE": "",
-               "TF_PLUGIN_CACHE_DIR": ""}
 
 
-class Program:
+class Program(Project):
     """One of the two, with a directory of its own."""
 
     def __init__(self, command, directory):
-        self.command = command
-        self.directory = pathlib.Path(directory)
-        self.directory.mkdir(parents=True)
+        super().__init__(directory, program=command)
         self.ids = {}  # UUID -> the address of the object that has it
 
-    def run(self, *arguments):
-        return subprocess.run([self.command, *arguments], cwd=self.directory, capture_output=True, text=True, timeout=120,
-                              stdin=subprocess.DEVNULL, env={**os.environ, **ENVIRONMENT})
-
-    def write(self, files):
-        for path in self.directory.rglob("*.tf"):
-            path.unlink()
-        for name, text in files.items():
-            path = self.directory / name
-            path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_text(text)
-
-    def json(self, *arguments):
-        answer = self.run("show", "-json", *arguments)
-        if answer.returncode:
-            return {"failed": answer.stderr}
-        return json.loads(answer.stdout)
+    def show(self, *arguments):
+        return self.json("show", "-json", *arguments)
 
     def learn_ids(self, state):
         def visit(module):
@@ -61,10 +40,10 @@ class Program:
 
     def plan(self, *arguments):
         """What the plan says of each object and output."""
-        answer = self.run("plan", "-out=plan.bin", *arguments)
+        answer = self.attempt("plan", "-out=plan.bin", *arguments)
         if answer.returncode:
             return {"plan failed": True}, answer.stdout + answer.stderr
-        shown = self.json("plan.bin")
+        shown = self.show("plan.bin")
         found = {}
         for change in shown.get("resource_changes", []):
             deltas = change["change"]
@@ -78,11 +57,11 @@ class Program:
                                                   "unknown": change.get("after_unknown")})
         return found, answer.stdout + answer.stderr
 
-    def apply(self):
-        answer = self.run("apply", "plan.bin")
+    def apply_plan(self):
+        answer = self.attempt("apply", "plan.bin")
         if answer.returncode:
             return {"apply failed": True}, answer.stdout + answer.stderr
-        state = self.json()
+        state = self.show()
         self.learn_ids(state)
         found = {}
 
@@ -112,31 +91,31 @@ def differences(ours, theirs):
     return out
 
 
-def run(seed, versions, pravoc, terraform, directory):
-    """Plans and applies both versions, and destroys. None when all is equal, CYCLE when that ended it, else a text."""
-    ours = Program(pravoc, pathlib.Path(directory, "pravoc"))
-    theirs = Program(terraform, pathlib.Path(directory, "terraform"))
+def history(versions, command, directory):
+    """Plans and applies each version, and destroys. Returns the name, findings and errors of each step."""
+    program, steps = Program(command, directory), []
     for version, files in enumerate(versions):
-        for program in (ours, theirs):
-            program.write(files)
-        told = theirs.run("init", "-input=false")
-        if told.returncode:
-            return f"seed {seed}: terraform init: {told.stderr}"
-        ours.run("init")
-        steps = [(f"plan {version}", lambda p: p.plan()), (f"apply {version}", lambda p: p.apply()),
-                 (f"plan {version} again", lambda p: p.plan())]
+        for path in program.path.rglob("*.tf"):
+            path.unlink()
+        program.write(files)
+        program.run("init", "-input=false")
+        todo = [(f"plan {version}", program.plan), (f"apply {version}", program.apply_plan),
+                (f"plan {version} again", program.plan)]
         if version + 1 == len(versions):
-            steps += [("plan -destroy", lambda p: p.plan("-destroy")), ("destroy", lambda p: p.apply())]
-        for what, step in steps:
-            a, said = step(ours)
-            b, expected = step(theirs)
-            if "plan failed" in b and "Error: Cycle" in expected and "plan failed" not in a:
-                shutil.rmtree(directory)
-                return CYCLE
-            found = differences(a, b)
-            if found:
-                return f"seed {seed}, {what}:\n" + "\n".join(found[:6]) + f"\n{said[-1500:]}\n---\n{expected[-800:]}"
-            if "plan failed" in a:
-                return None
-    shutil.rmtree(directory)
+            todo += [("plan -destroy", lambda: program.plan("-destroy")), ("destroy", program.apply_plan)]
+        for what, step in todo:
+            found, said = step()
+            steps.append([what, found, said])
+            if "plan failed" in found:
+                return steps
+    return steps
+
+
+def verdict(seed, ours, theirs):
+    """Compares two histories. None when all is equal, CYCLE when that ended it, else a text."""
+    for (what, a, said), (_, b, expected) in zip(ours, theirs):
+        if "plan failed" in b and "Error: Cycle" in expected and "plan failed" not in a:
+            return CYCLE
+        if found := differences(a, b):
+            return f"seed {seed}, {what}:\n" + "\n".join(found[:6]) + f"\n{said[-1500:]}\n---\n{expected[-800:]}"
     return None
