@@ -11,6 +11,7 @@ import dataclasses
 import json
 import math
 import os
+import pathlib
 import random
 import re
 import shlex
@@ -43,6 +44,12 @@ class Soak:
     @property
     def is_seeded(self) -> bool:
         return "seeded" in self.properties["LABELS"]
+
+    @property
+    def is_sampled(self) -> bool:
+        """Whether each run of CI has a part of its cases already (tests/support/sampling.py)."""
+        script = pathlib.Path(self.command[-1])
+        return script.suffix == ".py" and bool(re.search(r"^from sampling import .*sample", script.read_text(), re.M))
 
     def repetition(self) -> str:
         """The command that repeats its failure."""
@@ -183,7 +190,7 @@ def main() -> int:
     selection = [word for flag in "REL" for regex in getattr(options, flag) for word in (f"-{flag}", regex)]
     soaks = find_soaks(options.build, ["-L", "^(soak|services)$" if options.slice else "^soak$", *selection])
     left_out = NO_SLICE if options.slice else () if options.minutes == math.inf else (CROSS_BUILT,)
-    eligible = [soak for soak in soaks if soak.name not in left_out]
+    eligible = [soak for soak in soaks if soak.name not in left_out and not (options.slice and soak.is_sampled)]
     if not eligible:
         parser.error(f"{CROSS_BUILT} runs only without --minutes" if soaks else "no soak is selected")
     if options.list:

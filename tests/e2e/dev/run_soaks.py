@@ -46,9 +46,13 @@ class Soaks(ProjectCase):
         self.define({"a": "pass"}, {"x": "pass", "y": "pass", "long": "pass", "package.arm64": "pass"})
         self.write("CTestTestfile.cmake", self.read("CTestTestfile.cmake") + (
             'set_tests_properties(long PROPERTIES COST 100)\n'
+            f'add_test(sampled "{sys.executable}" "{self.path}/sampled.py")\n'
+            'set_tests_properties(sampled PROPERTIES LABELS "core;services" TIMEOUT 600)\n'
             f'add_test(service "{sys.executable}" -c "assert False")\n'
             'set_tests_properties(service PROPERTIES LABELS services TIMEOUT 600)\n'))
+        self.write("sampled.py", "from sampling import sample\n")
         output = self.soak("--slice --minutes 1 --seed 5", code=1)
+        self.assertNotIn("sampled", output)
         self.assertEqual([len(self.logged(name)) for name in ("a", "x", "y", "long", "package.arm64")], [1, 1, 1, 0, 0])
         self.assertIn("To repeat it: tools/dev test --tier services -R '^(service)$'", output)
 
