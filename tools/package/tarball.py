@@ -85,8 +85,10 @@ def main(build: pathlib.Path, directory: pathlib.Path) -> None:
         # DT_RPATH, unlike DT_RUNPATH, also applies to the libraries' own dependencies (docs/decisions/tarball.md).
         output("patchelf", "--force-rpath", "--set-rpath", "$ORIGIN", program)
         directory.mkdir(parents=True, exist_ok=True)
-        output("tar", "--create", "--gzip", "--sort=name", "--owner=0", "--group=0", "--numeric-owner",
-               "--file", tarball, "--directory", work, name)
+        # Only tests pack the other builds, and they would spend most of their time on the compression.
+        gzip = "gzip" if cache_value(build, "CMAKE_BUILD_TYPE") == "Release" else "gzip -1"
+        output("tar", "--create", f"--use-compress-program={gzip}", "--sort=name", "--owner=0", "--group=0",
+               "--numeric-owner", "--file", tarball, "--directory", work, name)
     print(tarball)
 
 

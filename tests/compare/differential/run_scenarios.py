@@ -60,10 +60,10 @@ def differences(step, lines, written):
 
 
 def compare(story, tool):
-    """(name, faults) of a serial run, as it was recorded, and of one at default parallelism."""
-    name, faults = compare_once(story, tool, serial=True)
-    if not faults and story.kind == "case" and (faults := compare_once(story, tool, serial=False)[1]):
-        faults.insert(0, "at default parallelism:")
+    """(name, faults). A case runs at default parallelism, as users run it, and a probe serially, as it was recorded."""
+    name, faults = compare_once(story, tool, serial=story.kind != "case")
+    if faults and story.kind == "case" and not compare_once(story, tool, serial=True)[1]:
+        faults.insert(0, "only at default parallelism:")
     return name, faults
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: core terraform
+# ctest-labels: core terraform services
 """One pravoc.hcl declares the environments of a repository, and every command uses them."""
 import json
 import random
@@ -13,7 +13,7 @@ import peers
 from advice import follow
 from harness import block, needs
 from lsp_client import Client
-from sampling import few_in_core
+from sampling import sample
 
 BOTH = 'environments = ["dev", "prod"]'
 FILES = 'var_files = ["${environment}.tfvars"]\nvariables = { env = environment }'
@@ -347,7 +347,7 @@ class Links(Repository):
                    ('backend = { bucket = "b", key = "k", workspace_key_prefix = basename(root) }\n'
                     "workspace = environment", 'bucket = "b", key = "k", workspace_key_prefix = "%s"',
                     "workspace = var.env"))
-        for seed in range(few_in_core(40)):
+        for seed in sample(40, parts=3):
             rng = random.Random(seed)
             setting, config, workspace = rng.choice(layouts)
             names = rng.sample("abcdef", 6)

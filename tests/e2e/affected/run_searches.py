@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core services
 """What `DIR/...` and the guards leave out: nested work trees, and what Git ignores."""
 import pathlib
 import random
@@ -11,7 +12,7 @@ from estates import EMPTY, EstateCase, backend
 import peers
 from harness import block
 from lsp_client import Client
-from sampling import few_in_core
+from sampling import sample
 
 
 class Searches(EstateCase):
@@ -28,7 +29,7 @@ class Searches(EstateCase):
         directories = [*names, *(f"{x}/{y}" for x in names for y in names), "a/b/ab", "b/a/a", "a/a/b/b"]
         self.estate.commit({"main.tf": ""})
         self.estate.write({f"{name}/main.tf": "" for name in directories})
-        for seed in range(few_in_core(200)):
+        for seed in sample(200, parts=3):
             rng = random.Random(seed)
             rules = {file: "".join(
                 rng.choice(["", "", "!", "/", "!/", "#"]) + "/".join(rng.choices(parts, k=rng.randint(1, 3))) +

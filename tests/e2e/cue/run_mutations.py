@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core services
 # ctest-timeout: 600
 """Changing or adding any one field of a generated specification changes a plan, or is an error."""
 import copy
@@ -8,7 +9,7 @@ import re
 import sys
 
 from harness import expect, main
-from sampling import few_in_core
+from sampling import sample
 from spec_directory import Directory
 
 HEAD = """package estate
@@ -131,7 +132,7 @@ def mutate(root, seed, count):
 
 
 def body(directory):
-    for seed in range(int(sys.argv[1]) if sys.argv[1:] else few_in_core(10)):
+    for seed in range(int(sys.argv[1])) if sys.argv[1:] else sample(10, parts=3):
         mutate(pathlib.Path(directory), seed, 60)
 
 

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core services
 # ctest-timeout: 600
 """One object for each element of a data source or of remote outputs."""
 import json
@@ -7,7 +8,7 @@ import random
 import sys
 
 from harness import expect, main
-from sampling import few_in_core
+from sampling import sample
 from spec_directory import Directory
 
 HEAD = r"""package estate
@@ -245,7 +246,8 @@ def body(directory):
     root = pathlib.Path(directory)
     for part in (single_instances, single_elements, settings, remote_outputs, marks, refused):
         part(root)
-    for seed in range(int(sys.argv[1]) if sys.argv[1:] else few_in_core(2 * len(PRODUCERS), few=len(PRODUCERS))):
+    # A seed chooses its producer in turn, so each part has them all.
+    for seed in range(int(sys.argv[1])) if sys.argv[1:] else sample(2 * len(PRODUCERS), few=len(PRODUCERS)):
         as_constants(root, seed)
 
 

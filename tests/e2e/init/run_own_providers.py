@@ -465,7 +465,7 @@ def killed(root, settings):
         (place / "main.tf").write_text('resource "tls_private_key" "a" {\n  count = 30\n  algorithm = "RSA"\n  rsa_bits = 4096\n}\n')
         environment = {"TF_CLI_CONFIG_FILE": settings, "PRAVO_OWN_PROVIDERS": own}
         run(PRAVOC, place, "init", **environment)
-        process = subprocess.Popen([PRAVOC, "apply", "-auto-approve"], cwd=place, env=os.environ | environment,
+        process = subprocess.Popen([PRAVOC, "apply", "-auto-approve", "-parallelism=2"], cwd=place, env=os.environ | environment,
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         journal = place / "terraform.tfstate.journal"
         while process.poll() is None and (not journal.exists() or b"tls_private_key" not in journal.read_bytes()):

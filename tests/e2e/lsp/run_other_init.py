@@ -229,8 +229,10 @@ class AfterTerraform(Case):
         self.wait(client, lambda: self.codes(client) == ["unknown-argument"])
 
 
-class AfterOpenTofu(AfterTerraform):
-    other = "tofu"
+# The WebAssembly program differs in how it starts a program, which is the same for both.
+if not os.environ.get("PRAVOC_LSP"):
+    class AfterOpenTofu(AfterTerraform):
+        other = "tofu"
 
 
 if __name__ == "__main__":

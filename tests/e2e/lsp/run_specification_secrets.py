@@ -67,30 +67,32 @@ ROUTES = [
 ]
 
 
-def hovers(directory, routes, source, value):
+def hovers(client, routes, source, value):
     """What each word shows."""
     lines = ["always: pravo.#Output & {value: 1}", f'{source}: "{value}"']
     for number, (declarations, result) in enumerate(routes):
         lines.append(f"{declarations}\n_r@: {result}".replace("@", str(number)).replace("$", source))
         source = f"_r{number}"
     text = complete("\n".join([*lines, f"_end: len({source}) > 0", '_other: "shown"', ""]))
-    write_files(directory, {NAME: text})
-    with Client(directory) as client:
-        client.open(NAME)
-        answers = [(word[0], client.ask("hover", NAME, word.start())) for word in re.finditer(r"\w+", text)]
+    client.change(NAME, text)
+    client.save(NAME)
+    client.settle()
+    answers = [(word[0], client.ask("hover", NAME, word.start())) for word in re.finditer(r"\w+", text)]
     return text, [(word, answer["contents"]["value"]) for word, answer in answers if answer]
 
 
 def test(directory):
     seed, count = ([int(word) for word in sys.argv[1:]] + [1, few_in_core(10)][len(sys.argv) - 1:])
     rng = random.Random(seed)
-    directory = pathlib.Path(directory)
-    for routes in [[route] for route in ROUTES] + [rng.choices(ROUTES, k=2) for _ in range(count)]:
-        (text, first), (_, second) = (hovers(directory, routes, "_password", secret) for secret in SECRETS)
-        expect("no hover depends on the secret", first == second, (text, sorted(set(first) - set(second))))
-        expect("an unrelated value is shown", '"shown"' in dict(first)["_other"], text)
-        text, plain = hovers(directory, routes, "_name", "a-b")
-        expect("a plain value is shown", "`true`" in dict(plain)["_end"], (text, plain))
+    write_files(pathlib.Path(directory), {NAME: ""})
+    with Client(directory) as client:
+        client.open(NAME)
+        for routes in [[route] for route in ROUTES] + [rng.choices(ROUTES, k=2) for _ in range(count)]:
+            (text, first), (_, second) = (hovers(client, routes, "_password", secret) for secret in SECRETS)
+            expect("no hover depends on the secret", first == second, (text, sorted(set(first) - set(second))))
+            expect("an unrelated value is shown", '"shown"' in dict(first)["_other"], text)
+            text, plain = hovers(client, routes, "_name", "a-b")
+            expect("a plain value is shown", "`true`" in dict(plain)["_end"], (text, plain))
 
 
 if __name__ == "__main__":

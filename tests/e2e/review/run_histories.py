@@ -150,7 +150,7 @@ def histories():
     def run(seed):
         with tempfile.TemporaryDirectory() as directory:
             return History(seed, directory)
-    return [run(seed) for seed in sample(500)]
+    return [run(seed) for seed in sample(500, parts=30)]
 
 
 class Histories(unittest.TestCase):

@@ -137,7 +137,7 @@ def history(language, seed, twin):
 
 @functools.cache
 def twins(language):
-    return [[history(language, seed, twin) for twin in "ab"] for seed in sample(100)]
+    return [[history(language, seed, twin) for twin in "ab"] for seed in sample(100, parts=30)]
 
 
 class Twins:

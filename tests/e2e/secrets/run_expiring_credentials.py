@@ -129,7 +129,7 @@ class MaxAge(LeaseCase):
 
     def test_random_chains_of_credentials(self):
         """The service refuses a token that was revoked before the end of an operation."""
-        for seed in sample(60):
+        for seed in sample(60, few=2, parts=30):
             rng, text, names = random.Random(seed), ISSUER, []
             for number in range(rng.randint(1, 4)):
                 from_other = names and rng.random() < 0.4

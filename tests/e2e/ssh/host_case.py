@@ -1,4 +1,5 @@
 """Servers with several host keys and certificates, and the verdicts of a tunnel and of `ssh` on them."""
+import functools
 import getpass
 import pathlib
 import re
@@ -15,6 +16,17 @@ from waiting import PATIENCE
 
 KEY_TYPES = {"rsa": ["rsa", "-b", "2048"], "ecdsa": ["ecdsa"], "p384": ["ecdsa", "-b", "384"],
              "p521": ["ecdsa", "-b", "521"]}
+
+GENERATED = tempfile.TemporaryDirectory()
+
+
+@functools.cache
+def generated_key(name):
+    """The private and the public file. The tests of a script share them, since an RSA key takes long to find."""
+    file = pathlib.Path(GENERATED.name, name)
+    kind = KEY_TYPES.get(name.split("_")[-1], ["ed25519"])
+    subprocess.run(["ssh-keygen", "-q", "-t", *kind, "-N", "", "-f", file], check=True)
+    return file, f"{file}.pub"
 
 
 class HostCase(unittest.TestCase):
@@ -33,7 +45,8 @@ class HostCase(unittest.TestCase):
     def key(self, name):
         """As "TYPE BASE64"."""
         if not (self.keys / f"{name}.pub").exists():
-            self.keygen("-t", *KEY_TYPES.get(name.split("_")[-1], ["ed25519"]), "-N", "", "-f", name)
+            for file in generated_key(name):
+                shutil.copy(file, self.keys)
         return " ".join((self.keys / f"{name}.pub").read_text().split()[:2])
 
     def server(self, *keys, settings=""):

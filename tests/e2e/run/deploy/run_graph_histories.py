@@ -104,7 +104,7 @@ class Histories(Roots):
         self.assertEqual((self.policies(), self.out("state", "list", "./...")), ({}, ""))
 
     def test_histories(self):
-        for seed in sample(30, few=3):
+        for seed in sample(30, few=1, parts=30):
             self.history(random.Random(seed))
 
 

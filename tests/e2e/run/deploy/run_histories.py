@@ -155,7 +155,7 @@ class Histories(Roots):
 
     def test_histories(self):
         results = collections.Counter()
-        for number in sample(300, few=len(EVENTS)):
+        for number in sample(300, few=len(EVENTS), parts=30):
             with self.subTest(number):
                 results[self.history(number)] += 1
         print(sorted(results.items()))

@@ -101,7 +101,7 @@ class ReadHistories(LedgerRoots):
 
     def test_histories(self):
         results = collections.Counter()
-        for number in sample(300, few=12):
+        for number in sample(300, few=12, parts=30):
             with self.subTest(number):
                 results[self.history(number)] += 1
         print(sorted(results.items()))
