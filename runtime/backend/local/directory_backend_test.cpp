@@ -178,18 +178,16 @@ TEST_CASE("state directory: a missing, damaged or unlisted file is an error") {
         }) == "state-version");
 }
 
-TEST_CASE("state directory: files follow the umask, and a private state stays private") {
+TEST_CASE("state directory: a new state is private, and one that was opened to a group stays open") {
   const testing::TempDirectory temporary;
   const auto mode_of = [&](const char* name) {
     return static_cast<mode_t>(fs::status(temporary.path / name).permissions());
   };
-  const mode_t earlier = ::umask(S_IWGRP | S_IRWXO);
   CHECK(DirectoryClient(temporary.path).replace_with(numbered_records(0, 1, 1)));
-  ::umask(earlier);
-  CHECK(mode_of("resources/r0.cue") == 0640);
-  fs::permissions(temporary.path / "manifest", fs::perms::owner_read | fs::perms::owner_write);
+  CHECK(mode_of("resources/r0.cue") == 0600);
+  fs::permissions(temporary.path / "manifest", fs::perms::group_read, fs::perm_options::add);
   CHECK(DirectoryClient(temporary.path).replace_with(numbered_records(0, 2, 1)));
-  CHECK(mode_of("resources/r1.cue") == 0600);
+  CHECK(mode_of("resources/r1.cue") == 0640);
 }
 
 TEST_CASE("state directory: recovery restores a record with its type, as a transaction") {

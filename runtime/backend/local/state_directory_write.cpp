@@ -18,7 +18,7 @@ namespace pravo::runtime {
 namespace {
 
 constexpr std::string_view kUnfinishedFile = ".new";
-constexpr mode_t kStateFileMode = 0644;
+constexpr mode_t kStateFileMode = 0600;
 constexpr mode_t kRecordFolderMode = 0755;
 // Beyond this, flushing the whole file system once is faster than flushing each file.
 constexpr size_t kMostSingleFlushes = 64;
@@ -59,7 +59,7 @@ bool StateDirectoryWriter::fail(std::string_view verb, std::string_view name) {
   return false;
 }
 
-// A file keeps its mode and a new one gets that of the manifest, so a state that was made private stays private.
+// A file keeps its mode and a new one gets that of the manifest, so a state that was opened to a group stays open.
 bool StateDirectoryWriter::replace_file(std::string_view name, std::string_view text, bool durable) {
   const std::string path = path_of(name);
   const std::string unfinished = path_of(kUnfinishedFile);

@@ -74,6 +74,12 @@ class SecretInputs(ProjectCase):
         self.assertTrue((self.path / "pravo.state.d/dev/pravo.state.backup").exists())
         self.assertNotIn("dev/pravo.state", self.untracked())
 
+    def test_a_new_state_is_private(self):
+        self.apply()
+        state = self.path / "pravo.state"
+        files = [state / "manifest", *state.rglob("*.cue")]
+        self.assertEqual({file.stat().st_mode & 0o777 for file in files}, {0o600})
+
     def test_a_private_state_stays_private(self):
         self.apply()
         subprocess.run(["chmod", "-R", "go-rwx", "pravo.state"], cwd=self.path, check=True)
