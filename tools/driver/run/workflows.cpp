@@ -264,10 +264,14 @@ bool has_unconfirmed_loss(const runtime::Plan& plan) {
   });
 }
 
-void repeat_hazards(Run& run, const runtime::Plan& plan) {
+void repeat_findings(Run& run, const runtime::Plan& plan) {
   RunListener& listener = run.host().listener;
   const runtime::PublishedPlan published(plan, runtime::View::Review);
   const auto shown = [&](const std::string& text) { return printable(published.without_keys(text)); };
+  for (const runtime::PreflightResult& result : plan.preflight.checks)
+    if (result.status == runtime::PreflightStatus::Warned)
+      listener.warning(fmt::format("pre-flight finding of the plan for `{}`: {}", shown(result.address),
+                                   shown(published.message(result.message))));
   for (const std::string& address : runtime::protected_destroys(plan))
     listener.warning(fmt::format("this plan destroys `{}`, which had `prevent_destroy`", shown(address)));
   for (const std::string& line : runtime::data_destroy_lines(plan))
@@ -414,11 +418,7 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
     }
     if (!accepts_upstream_outputs(run, request, plan)) return false;
     if (run.has_other_tags()) run.report();
-    for (const runtime::PreflightResult& result : plan.preflight.checks)
-      if (result.status == runtime::PreflightStatus::Warned)
-        host.listener.warning(
-            printable(fmt::format("pre-flight finding of the plan for `{}`: {}", result.address, result.message)));
-    repeat_hazards(run, plan);
+    repeat_findings(run, plan);
     tell_policies(run);
     host.listener.applying(plan);
     return apply_and_report(run, request, plan);
