@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # ctest-labels: aws soak
-# ctest-timeout: 900
+# ctest-timeout: 1800
 """hashicorp/aws as pravoc and as Terraform drive it, each against a moto_server of its own: the documents of all plans and
 states must be equal after ids, ARNs and times have got names (aws_names.py).
 

@@ -26,10 +26,11 @@ def argued(document, files):
     document.pop("timestamp", None)
     # Terraform has no pre-flight checks.
     document.pop("preflight", None)
-    # Nor causes, nor does it know which objects hold data.
+    # Nor causes, nor does it know which objects hold data, or go with a replaced one.
     for change in document.get("resource_changes", []):
         change.pop("cause", None)
         change.pop("holds_data", None)
+        change.pop("restored_after", None)
     # In Terraform's the order changes between runs.
     # It also ends a path at an attribute of any type, as all in these cases are.
     if "relevant_attributes" in document:
