@@ -89,7 +89,7 @@ class Project:
         done = subprocess.run([program or self.program, *arguments], cwd=self.path / cwd, input=stdin.encode(),
                               env=self.environment | variables, capture_output=True, timeout=timeout)
         done.stdout, done.stderr = done.stdout.decode(), done.stderr.decode()
-        require(f"{self.path.name}: {arguments} exits with {code}", code in (None, done.returncode), done)
+        require(f"{self.path.name}: {arguments} must exit with {code}", code in (None, done.returncode), done)
         return done
 
     def attempt(self, *arguments, **options):
@@ -105,7 +105,7 @@ class Project:
         """Requires each of `parts` in the output, wherever its lines are wrapped, and returns that output."""
         done = self.run(*command.split(), **options)
         for part in parts:
-            require(f"{self.path.name}: `{command}` says {part!r}",
+            require(f"{self.path.name}: `{command}` must say {part!r}",
                     " ".join(part.split()) in " ".join((done.stdout + done.stderr).split()), done)
         return done.stdout + done.stderr
 

@@ -44,7 +44,8 @@ def tell_repetition(name):
     """The rotation selects the seeds of generated cases (sampling.py)."""
     if rotation := os.environ.get("PRAVO_ROTATION"):
         tier = "wasm" if name.startswith("wasm.") else os.environ["PRAVO_TIER"]
-        print(f"To repeat it: PRAVO_ROTATION={rotation} tools/dev test --tier core --tier {tier} -R '^{name}$'")
+        tiers = " ".join(f"--tier {one}" for one in dict.fromkeys(["core", tier]))
+        print(f"To repeat it: PRAVO_ROTATION={rotation} tools/dev test {tiers} -R '^{name}$'")
 
 
 def main(command):

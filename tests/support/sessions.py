@@ -7,11 +7,10 @@
                                  provider's environment variables. Outside the tier `terraform` the case is off.
     === env TF_VAR_size=2        For the commands that follow.
     === run
-    $ pravoc plan                A line for bash. `pravoc` is the program under test.
+    $ pravoc plan                A line for bash, where a comment can follow. `pravoc` is the program under test.
     ? 1                          Its exit code; 0 unless stated.
     [missing-variable]           Its output has this text, wherever lines are wrapped.
     ! No changes                 Its output lacks this text.
-    # a comment
 
 A later `=== file` writes its file again. `init` finds the test providers (docs/internals/testing.md).
 """
@@ -42,20 +41,21 @@ class Session(ProjectCase):
 
     def run_commands(self, text):
         before, *commands = re.split(r"^\$ ", text, flags=re.M)
-        require("a run starts with a command", not re.sub(r"(?m)^#.*", "", before).strip(), before)
+        require("a run must start with a command", not before.strip(), before)
         for command, *lines in map(str.splitlines, commands):
-            lines = [line for line in lines if line and not line.startswith("# ")]
+            lines = [line for line in lines if line]
             code = next((int(line[2:]) for line in lines if line.startswith("? ")), 0)
-            done = self.pravoc("-eo", "pipefail", "-c", command, program="bash", code=code)
+            done = self.pravoc("-eo", "pipefail", "-c", command, program="bash", code=None)
+            require(f"`{command}` must exit with {code}", done.returncode == code, done)
             output = " ".join((done.stdout + done.stderr).split())
             for line in (line for line in lines if not line.startswith("? ")):
                 part = " ".join(line.removeprefix("! ").split())
-                require(f"`{command}` {'lacks' if line.startswith('! ') else 'says'} {part!r}",
+                require(f"`{command}` must {'not ' * line.startswith('! ')}print {part!r}",
                         (part in output) != line.startswith("! "), done)
 
     def play(self, sections):
         self.environment["PATH"] = f"{pathlib.Path(self.link('pravoc')).parent}:{self.environment['PATH']}"
-        require("the case runs a command", any(kind == "run" for kind, _, _ in sections))
+        require("a case must run a command", any(kind == "run" for kind, _, _ in sections))
         for kind, argument, text in sections:
             if kind == "file":
                 self.write(argument, text)
@@ -65,7 +65,7 @@ class Session(ProjectCase):
                 for provider in argument.split():
                     self.use(provider)
             else:
-                require(f"`=== {kind}` is a section", kind == "run")
+                require(f"`=== {kind}` is no section", kind == "run")
                 self.run_commands(text)
 
 
@@ -76,7 +76,7 @@ def cases_of(text):
     sections = shared
     for kind, argument, body in zip(parts[::3], parts[1::3], parts[2::3]):
         if kind == "case":
-            require(f"the case `{argument}` has a name of its own", argument not in cases)
+            require(f"the case `{argument}` is repeated", argument not in cases)
             sections = cases[argument] = list(shared)
         else:
             sections.append((kind, argument, body))
@@ -89,11 +89,16 @@ def providers_of(sections):
 
 def main(file, *selected):
     cases = {name: sections for name, sections in cases_of(pathlib.Path(file).read_text()).items()
-             if (not selected or any(word in name for word in selected))
-             and (peers.enabled("terraform") or not providers_of(sections))}
+             if not selected or any(word in name for word in selected)}
+    if not cases:
+        sys.exit(f"FAILED {file} has no `=== case {' or '.join(selected) or 'NAME'}`")
+    for name in [name for name in cases if providers_of(cases[name]) and not peers.enabled("terraform")]:
+        print(f"only the tier `terraform` runs the case `{name}`")
+        del cases[name]
     Session.providers = sorted(set().union(*map(providers_of, cases.values())))
     for name, sections in cases.items():
         setattr(Session, f"test: {name}", lambda self, sections=sections: self.play(sections))
+    print(file, flush=True)
     unittest.main(argv=[file])
 
 
