@@ -28,7 +28,8 @@ class Recording:
             rows = (f"{json.dumps(key)}: {json.dumps(value, sort_keys=True)}" for key, value in self.answers.items())
             self.file.write_text("{\n" + ",\n".join(sorted(rows)) + "\n}\n")
         elif recorded is None or recorded[0] != digest:
-            raise AssertionError(f"{self.file.name} has no answer for this version of {name}: set PRAVOC_UPDATE=1")
+            raise AssertionError(f"{self.file.name} has no answer for this version of {name}. To record it:\n"
+                                 "  PRAVOC_UPDATE=1 tools/dev test --tier terraform -R TEST")
         elif self.program and peers.ASKS_ORACLES:
             if not agree(live := json.loads(json.dumps(ask(self.program))), recorded[1]):
                 raise AssertionError(f"{name}: the peer answers\n{live}\nbut {self.file.name} has\n{recorded[1]}")

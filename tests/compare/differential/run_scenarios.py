@@ -18,6 +18,7 @@ import shlex
 import sys
 
 import observed
+import peers
 import scenario
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -111,10 +112,10 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME", help="scenarios, files or folders to run (all)")
     parser.add_argument("--record", action="store_true", help="write what the tool does as what is expected")
-    parser.add_argument("--tool", help="the program to run ($PRAVOC, with --record terraform)")
+    parser.add_argument("--tool", help="the program to run ($PRAVOC, with --record the pinned Terraform)")
     parser.add_argument("--jobs", type=int, default=2, help="scenarios at a time (2)")
     options = parser.parse_args()
-    tool = options.tool or ("terraform" if options.record else os.environ.get("PRAVOC"))
+    tool = options.tool or (peers.program("terraform-1.15") if options.record else os.environ.get("PRAVOC"))
     if not tool:
         print("skipped: pravoc is not built (PRAVOC is not set)")
         return 77

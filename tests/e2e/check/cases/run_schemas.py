@@ -116,8 +116,8 @@ class Suite:
     def record(self, case):
         directory = self.place(case)
         if len(case.files) > 1:
-            self.run(directory, "terraform", "get")
-        run = self.run(directory, "terraform", "validate", "-json")
+            self.run(directory, peers.program("terraform-1.15"), "get")
+        run = self.run(directory, peers.program("terraform-1.15"), "validate", "-json")
         case.answer = [f"{place} {summary}" for place, summary in places(json.loads(run.stdout))]
 
     def compare(self, case):
