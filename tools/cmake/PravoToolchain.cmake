@@ -61,6 +61,8 @@ add_compile_options(-Wall -Wextra -ffunction-sections -fdata-sections)
 # It guesses from signatures, and reports every reference that a temporary handle returns into shared data.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-dangling-reference)
+  # At -O1 it reports moves of std::variant and std::optional, in hundreds of lines.
+  add_compile_options($<$<CONFIG:Dev>:-Wno-maybe-uninitialized>)
 endif()
 if(PRAVO_WERROR)
   add_compile_options(-Werror)
