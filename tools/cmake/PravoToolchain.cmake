@@ -41,6 +41,8 @@ set(CMAKE_CXX_FLAGS_DEBUG "-Og -g1 -fno-omit-frame-pointer")
 # A value is two words that are written one by one; reading both at once right after that makes the processor wait.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   string(APPEND CMAKE_CXX_FLAGS_RELEASE " -fno-tree-slp-vectorize -fno-plt")
+  # A large batch reaches the default limit of 40%, after which even accessors are not inlined.
+  string(APPEND CMAKE_CXX_FLAGS_RELEASE " --param=inline-unit-growth=100")
 endif()
 
 # Values must be those of x86-64, where `char` is signed and a product is rounded before it is added.
