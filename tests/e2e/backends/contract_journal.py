@@ -71,6 +71,9 @@ class JournalContract(Contract):
 
     def test_the_same_command_in_a_new_clone_finishes_a_killed_run(self):
         objects, _ = self.killed(self.checkout(THREE), lease="6s")
+        # A renewal that a slow store carries out after the kill would be a sign of life.
+        wait_until(lambda: all(one.reply for one in self.proxy.exchanges if one.request.startswith(b"PUT")),
+                   "the store has answered")
         self.checkout(THREE).run("plan", *["-lock-timeout=60s"] * (self.fixture.name == "consul"))
         result = self.checkout(THREE).apply()
         self.assertEqual("lock-left-behind" in result.diagnostics("warning"), self.fixture.lock_outlives_holder and
