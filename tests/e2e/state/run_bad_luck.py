@@ -168,14 +168,25 @@ def two_at_once(directory):
     expect("a new state is private", mode(path / "terraform.tfstate") == 0o600, oct(mode(path / "terraform.tfstate")))
 
 
+def killed_after_a_result(directory):
+    """A directory whose journal has a result that the state lacks. The state follows soon, so a kill may be too late."""
+    for attempt in range(20):
+        path = fresh(directory, f"dead{attempt}")
+        (path / "terraform.tfstate").write_text("")
+        process = start(path, *APPLY, delay=300)
+        journal = path / "terraform.tfstate.journal"
+        wait_until(lambda: journal.exists() and '{"result"' in journal.read_text())
+        process.kill()
+        end(process)
+        is_whole = not (path / "terraform.tfstate.writing").exists()
+        if is_whole and journal.read_text().count('{"result"') > len(recorded(path)):
+            return path
+    raise AssertionError("each kill came after the state had all results")
+
+
 def a_dead_lock(directory):
-    path = fresh(directory, "dead")
-    (path / "terraform.tfstate").write_text("")
-    process = start(path, *APPLY, delay=300)
+    path = killed_after_a_result(directory)
     journal = path / "terraform.tfstate.journal"
-    wait_until(lambda: journal.exists() and '{"result"' in journal.read_text())
-    process.kill()
-    end(process)
     expect("a journal is private", mode(journal) == 0o600, oct(mode(journal)))
     answer = run(path, "show")
     expect("show after a kill", answer.returncode == 0 and "journal-left" in answer.stderr and journal.exists(), answer)
@@ -272,7 +283,9 @@ def a_replaced_state(directory):
     other = (path / "terraform.tfstate").read_text().replace('"outputs": {}', '"outputs": {"o": {"value": "x", "type": "string"}}')
     (path / "errored.tfstate").write_text("an older one")
     process = start(path, *APPLY, "-var=n=120", delay=200)
-    wait_until(lambda: len(existing(path)) > 4)
+    # Before the first result, which the run writes to the state at once.
+    journal = path / "terraform.tfstate.journal"
+    wait_until(lambda: journal.exists() and journal.read_text().count('{"intent"') > 4)
     (path / "terraform.tfstate").write_text(other)
     answer = end(process)
     saved = path / "errored-2.tfstate"
