@@ -92,7 +92,7 @@ def sensitive_attributes(work: Directory) -> None:
     document = work.json("plan", "-destroy", "--json")
     expect("the plan document does not", "PRIVATE KEY" in json.dumps(document["resource_changes"]), str(document))
     modes = {name: (work.path / name).stat().st_mode & 0o777 for name in [*records, "destroy.plan"]}
-    expect("the modes of the files", modes == {**dict.fromkeys(records, 0o644), "destroy.plan": 0o600}, str(modes))
+    expect("the modes of the files", set(modes.values()) == {0o600}, str(modes))
 
 
 def outputs(work: Directory) -> None:
