@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <unordered_map>
@@ -10,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "ir/base/check.h"
 #include "runtime/backend/local/state_directory.h"
 #include "runtime/state/cue_file_names.h"
 
