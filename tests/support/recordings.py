@@ -12,7 +12,9 @@ class Recording:
     """PRAVOC_UPDATE=1 records the answers. With PRAVO_ASK_ORACLES=1 the peer's answers must equal the recorded ones."""
 
     def __init__(self, file, peer):
-        self.file, self.program = pathlib.Path(file), peers.optional(peer)
+        # Outside CTest, `terraform` may be any version.
+        pinned = "terraform-1.15" if peer == "terraform" and os.environ.get("PRAVOC_UPDATE") == "1" else peer
+        self.file, self.program = pathlib.Path(file), peers.optional(pinned)
         self.updating = os.environ.get("PRAVOC_UPDATE") == "1" and self.program
         self.answers = json.loads(self.file.read_text()) if self.file.exists() else {}
 

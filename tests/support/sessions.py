@@ -75,6 +75,12 @@ def cases_of(text):
     shared, cases = [], {}
     sections = shared
     for kind, argument, body in zip(parts[::3], parts[1::3], parts[2::3]):
+        require(f"`=== {kind} {argument}` must be followed by another section",
+                kind in ("file", "run") or not body.strip(), body)
+        require("`=== run` must have its commands on the lines below", kind != "run" or (body.strip() and not argument))
+        require(f"`=== {kind} {argument}` has a line of another section",
+                not re.search(r"^(\$ pravoc |===\w)" if kind == "file" else r"^===", body, re.M), body)
+        require("a test provider needs no `=== use`", kind != "use" or not set(argument.split()) & set(Session.plugins))
         if kind == "case":
             require(f"the case `{argument}` is repeated", argument not in cases)
             sections = cases[argument] = list(shared)
